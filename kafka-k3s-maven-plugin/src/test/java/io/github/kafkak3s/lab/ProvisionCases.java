@@ -31,7 +31,7 @@ import org.junit.jupiter.api.function.Executable;
 final class ProvisionCases {
   private static final String DONE = "The cluster matches the declared state.\n";
   private static final Path PROGRAM =
-      Path.of("src/main/resources/io/github/kafkak3s/provision/provision.jar");
+      Path.of("target/classes/io/github/kafkak3s/provision/provision.jar");
   private static final String MAIN = "io.github.kafkak3s.provision.Provision";
 
   /** Its exit code where somebody has to act. */

@@ -96,8 +96,8 @@ public final class LocalBundles {
   public static KafkaJars jarsWithTests(String release) throws IOException {
     KafkaJars jars = jars(release);
     List<Path> all = new ArrayList<>(jars.jars());
-    all.add(Path.of("src/main/resources/io/github/kafkak3s/provision/provision.jar"));
-    all.add(Path.of("src/main/resources/io/github/kafkak3s/node/node.jar"));
+    all.add(Path.of("target/classes/io/github/kafkak3s/provision/provision.jar"));
+    all.add(Path.of("target/classes/io/github/kafkak3s/node/node.jar"));
     all.add(Classpath.of(LocalBundles.class));
     return new KafkaJars(jars.release(), all, jars.children(), jars.archives());
   }
