@@ -20,7 +20,9 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Three controllers without Kafka; what takes brokers is in {@code FormingConsequences}. */
+/**
+ * Runs the format guard of three controllers without Kafka. Tests with real brokers are separate.
+ */
 class EmptyDiskTest {
   private static final int NODES = 3;
   private static final long SECONDS = 120;
@@ -72,8 +74,8 @@ class EmptyDiskTest {
         "controller.quorum.voters=" + String.join(",", names(each -> each + "@" + address(each))));
   }
 
-  /** Starts the node that a cluster of three began with. */
-  private Process startFirstOfGrown() throws IOException {
+  /** Starts the only original voter of a cluster that was scaled up to three. */
+  private Process startOriginalVoter() throws IOException {
     return start(
         0,
         "controller.quorum.voters=0@" + address(0) + "\ncontroller.quorum.bootstrap.servers="
@@ -111,10 +113,10 @@ class EmptyDiskTest {
     return process;
   }
 
-  private void awaitWords(int id, String words) throws Exception {
+  private void awaitLog(int id, String text) throws Exception {
     long end = System.nanoTime() + TimeUnit.SECONDS.toNanos(SECONDS);
-    while (!Files.readString(log(id)).contains(words)) {
-      assertTrue(System.nanoTime() < end, () -> log(id) + " never says " + words);
+    while (!Files.readString(log(id)).contains(text)) {
+      assertTrue(System.nanoTime() < end, () -> log(id) + " does not contain " + text);
       Thread.sleep(50);
     }
   }
@@ -131,10 +133,10 @@ class EmptyDiskTest {
   }
 
   @Test
-  void aNewClusterFormsOnceAllControllersAreThere() throws Exception {
+  void formsNewClusterOnceAllControllersAnswer() throws Exception {
     start(0);
     start(1);
-    awaitWords(
+    awaitLog(
         1,
         "kafka-1 has an empty disk, and waits until all controllers answer. kafka-0 has an empty"
             + " disk. kafka-2 does not answer (Connection refused).");
@@ -143,48 +145,50 @@ class EmptyDiskTest {
   }
 
   @Test
-  void aNewClusterFormsOnlyWhereBootstrapAllowsIt() throws Exception {
+  void formsNewClusterOnlyIfBootstrapIsTrue() throws Exception {
     write("bootstrap=false");
     for (int id = 0; id < NODES; id++) {
       start(id);
     }
-    awaitWords(
+    awaitLog(
         0, "cannot form a new cluster: all controllers have empty disks, but bootstrap is false.");
     // The kubelet updates the file while the container runs.
     write("bootstrap=true");
     assertForms();
   }
 
-  /** Of several disks of a node, only the one with the metadata was lost. */
+  /** The node has several disks, and only its metadata disk was lost. */
   @Test
-  void disksWithRecordsTakeThePermissionOfAPerson() throws Exception {
+  void requiresManualPermissionIfAnyDiskHoldsRecords() throws Exception {
     Files.createDirectories(disk(2).resolve("orders-0"));
     for (int id = 0; id < NODES; id++) {
       start(id);
     }
-    awaitWords(0, "cannot form a new cluster: disks hold records of a lost one.");
-    awaitWords(2, "cannot form a new cluster: disks hold records of a lost one.");
+    awaitLog(0, "cannot form a new cluster: disks hold records of a lost one.");
+    awaitLog(2, "cannot form a new cluster: disks hold records of a lost one.");
     Files.createFile(disk(2).resolve("may-format"));
     assertForms();
   }
 
-  /** Formatted as it is, it would elect itself once the controller with the metadata is back. */
+  /**
+   * If formatted with its static voter list, the node would elect itself and ignore the real
+   * quorum.
+   */
   @Test
-  void theFirstNodeOfAGrownClusterIsNotFormattedWhileAnotherIsAway() throws Exception {
+  void originalVoterOfScaledUpClusterWaitsWhileControllerIsDown() throws Exception {
     Files.createFile(Files.createDirectories(disk(0)).resolve("may-format"));
-    startFirstOfGrown();
+    startOriginalVoter();
     start(1);
-    awaitWords(
-        0, "waits until all controllers answer. kafka-1 has an empty disk. kafka-2 does not");
+    awaitLog(0, "waits until all controllers answer. kafka-1 has an empty disk. kafka-2 does not");
     start(2);
     assertForms();
   }
 
-  /** Something that is not Kafka, or Kafka itself, sends what it likes. */
+  /** Kafka nodes and other clients may send arbitrary bytes to the controller port. */
   @Test
-  void whoeverTalksAtThePortDisturbsNothing() throws Exception {
+  void ignoresIdleAndGarbageConnections() throws Exception {
     start(0);
-    awaitWords(0, "waits until all controllers answer");
+    awaitLog(0, "waits until all controllers answer");
     try (Socket silent = new Socket(InetAddress.getLoopbackAddress(), ports.get(0));
         Socket talking = new Socket(InetAddress.getLoopbackAddress(), ports.get(0))) {
       talking.getOutputStream().write(new byte[100_000]);

@@ -24,7 +24,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Which certificate new connections get, after each change of the mounted files. */
+/** Checks the certificate that new connections get after the mounted files change. */
 class MountedCertificateTest {
   private static final String PODS = "*.kafka.kafka.svc";
 
@@ -36,14 +36,14 @@ class MountedCertificateTest {
   private Path directory;
 
   @BeforeEach
-  void mountTheFirst() throws GeneralSecurityException, IOException {
+  void mountInitialCertificate() throws GeneralSecurityException, IOException {
     authority = Authority.lasting("kafka");
     first = mount(authority, "CN=kafka", PODS);
     trust(authority);
   }
 
   @Test
-  void aRenewedOneIsUsedAlsoWithAnotherKindOfKey() throws Exception {
+  void usesRenewedCertificateEvenWithDifferentKeyType() throws Exception {
     start();
     assertUsed(mount(authority, "CN=kafka", PODS, "further.example.org"));
     Authority rsa = Authority.ofTests(Authority.KeyKind.RSA);
@@ -54,7 +54,7 @@ class MountedCertificateTest {
   }
 
   @Test
-  void aHalfRenewedSecretIsRefusedUntilItIsWhole() throws Exception {
+  void rejectsPartlyUpdatedSecretUntilComplete() throws Exception {
     start();
     Identity next = mount(authority, "CN=kafka", PODS);
     write("tls.key", first.keyPem(Optional.empty()));
@@ -74,7 +74,7 @@ class MountedCertificateTest {
   }
 
   @Test
-  void oneThatOtherNodesWouldRejectIsRefused() throws Exception {
+  void rejectsCertificateThatOtherNodesWouldNotTrust() throws Exception {
     start();
     mount(authority.withLifetime(Duration.ofSeconds(-1)), "CN=kafka", PODS);
     assertRefused("tls.crt expired on 20");
@@ -89,14 +89,14 @@ class MountedCertificateTest {
   }
 
   @Test
-  void oneOfAnExternalListenerMayChangeAuthorityAndSubject() throws Exception {
+  void externalListenerMayChangeCaAndSubject() throws Exception {
     mount(authority.another(), "CN=example.org", PODS);
     start();
     assertUsed(mount(authority.another(), "", PODS));
   }
 
   @Test
-  void withoutAnEarlierOneKafkaExitsWithTheReason() throws Exception {
+  void failsAtStartupIfFirstCertificateIsInvalid() throws Exception {
     write("ca.crt", "\n");
     assertEquals(
         "The certificate in " + directory + " is refused: ca.crt is empty",

@@ -21,11 +21,11 @@ import org.apache.kafka.common.TopicPartitionInfo;
 import org.apache.kafka.common.config.ConfigResource;
 import org.apache.kafka.common.errors.UnknownTopicOrPartitionException;
 
-/** What a cluster says of itself, in the words of Kafka's tools. */
+/** Queries a cluster, and formats the results like Kafka's command-line tools. */
 final class Answers {
   private static final String MIN_ISR = "min.insync.replicas";
 
-  /** For a broker that has just failed; all others answer at once. */
+  /** The timeout for a broker that has just failed. Healthy brokers respond immediately. */
   private static final DescribeConfigsOptions PATIENCE =
       new DescribeConfigsOptions().timeoutMs(5_000);
 
@@ -80,7 +80,9 @@ final class Answers {
     return text.toString();
   }
 
-  /** Returns the answers about topics that were not deleted since they were listed. */
+  /**
+   * Returns the results for the topics that still exist; a topic may be deleted after the listing.
+   */
   private static <T> Map<String, T> existing(Map<String, KafkaFuture<T>> answers)
       throws ExecutionException, InterruptedException {
     Map<String, T> existing = new TreeMap<>();
@@ -96,7 +98,7 @@ final class Answers {
     return existing;
   }
 
-  /** Clients before 3.8 know no eligible leader replicas. */
+  /** Returns no eligible leader replicas with clients older than 3.8, which lack that API. */
   private static String eligible(TopicPartitionInfo partition) {
     try {
       return partition.elr() == null ? "" : ids(partition.elr());
@@ -110,8 +112,8 @@ final class Answers {
   }
 
   /**
-   * Returns the dynamic options as {@code kafka-configs --describe --entity-type brokers} prints
-   * them. Only a broker itself knows its own, so one that is down is left out.
+   * Returns the dynamic configs as {@code kafka-configs --describe --entity-type brokers} prints
+   * them. Brokers that are down are omitted, because only a broker can report its own configs.
    */
   String options() throws Exception {
     List<String> brokers = new ArrayList<>(List.of(""));

@@ -18,18 +18,18 @@ import java.util.concurrent.TimeUnit;
 import org.apache.kafka.clients.admin.Admin;
 
 /**
- * Asks Kafka everything at once, and prints it as Kafka's own tools do. It runs within the memory
- * limit of a broker, so it ends with its standard input, and in any case after some time.
+ * Prints the state of a cluster for the {@code status} goal, using read-only requests. It shares a
+ * broker's memory limit, so it exits when its standard input closes or a timeout expires.
  */
 public final class Inspect {
   private static final long MAX_SECONDS = 40;
 
-  /** The exit code if nobody reads the answer any more. */
+  /** The exit code if the caller has disconnected. */
   private static final int ABANDONED = 3;
 
   private static final int TOO_LATE = 4;
 
-  /** A name that every cluster has. */
+  /** A host name that resolves in every Kubernetes cluster. */
   private static final String NAME = "kubernetes.default.svc";
 
   private Inspect() {}
@@ -37,8 +37,8 @@ public final class Inspect {
   /**
    * Prints the state of the cluster.
    *
-   * @param arguments the jar of this program, which is deleted. The options of the client come by
-   *     the standard input, up to an empty line
+   * @param arguments the path of this program's jar, which is deleted. The client config is read
+   *     from standard input, up to an empty line
    */
   public static void main(String[] arguments) throws IOException {
     Files.deleteIfExists(Path.of(arguments[0]));
@@ -54,7 +54,7 @@ public final class Inspect {
     client.load(new StringReader(options.toString()));
     start(() -> {
           while (input.read() >= 0) {
-            // The one who asks is still there.
+            // The caller is still connected.
           }
           return "";
         })
@@ -64,14 +64,14 @@ public final class Inspect {
           return "";
         })
         .whenComplete((end, error) -> Runtime.getRuntime().halt(TOO_LATE));
-    // Kafka's client logs each attempt to connect there.
+    // Kafka's client would log every failed connection attempt to standard error.
     System.setErr(new PrintStream(OutputStream.nullOutputStream()));
     print(client, System.out);
     System.out.flush();
     Runtime.getRuntime().halt(0);
   }
 
-  /** Does the same in this process. */
+  /** Prints the state of the cluster without exiting the JVM. */
   public static void print(Properties client, PrintStream out) {
     CompletableFuture<String> names = start(() -> {
       InetAddress.getByName(NAME);

@@ -1,27 +1,27 @@
 package io.github.kafkak3s.node;
 
-/** What another controller says of its disk. */
+/** The state of another controller's disk, as reported on its controller port. */
 final class Answer {
-  /** What is known of the disk. */
+  /** The states of a controller's disk. The names are part of the handshake and must not change. */
   enum Disk {
-    /** It holds neither metadata nor records. */
+    /** The disk holds neither metadata nor records. */
     EMPTY("has an empty disk"),
 
-    /** Its metadata are lost; other disks of the same node still hold records. */
+    /** The metadata is lost, but another disk of the same Kafka node still holds records. */
     LOST("has lost its metadata"),
 
-    /** It is about to be formatted. */
+    /** The disk is empty and has permission to be formatted. */
     PERMITTED("may format its disk"),
 
-    /** Kafka runs on it. */
+    /** Kafka is running on the disk. */
     RUNNING("runs"),
 
     UNKNOWN("does not answer");
 
-    private final String words;
+    private final String description;
 
-    Disk(String words) {
-      this.words = words;
+    Disk(String description) {
+      this.description = description;
     }
   }
 
@@ -29,9 +29,8 @@ final class Answer {
   private final String detail;
 
   /**
-   * Makes one.
-   *
-   * @param detail the process that waits with an unformatted disk, or why there is no answer
+   * @param detail the id of the process that answered or, for {@link Disk#UNKNOWN}, the connection
+   *     error
    */
   Answer(Disk disk, String detail) {
     this.disk = disk;
@@ -42,18 +41,21 @@ final class Answer {
     return disk;
   }
 
-  /** Returns whether the process that answered has had an unformatted disk since it began. */
+  /** Returns whether the controller is still waiting to format its disk. */
   boolean isUnformatted() {
     return disk != Disk.RUNNING && disk != Disk.UNKNOWN;
   }
 
-  /** Returns whether the same process said so, with whatever disk. */
-  boolean isOfSameProcess(Answer other) {
+  /**
+   * Returns whether both answers come from the same process, whose disk was therefore unformatted
+   * the whole time in between.
+   */
+  boolean isFromSameProcess(Answer other) {
     return other != null && isUnformatted() && other.isUnformatted() && detail.equals(other.detail);
   }
 
   @Override
   public String toString() {
-    return disk == Disk.UNKNOWN ? disk.words + " (" + detail + ")" : disk.words;
+    return disk == Disk.UNKNOWN ? disk.description + " (" + detail + ")" : disk.description;
   }
 }

@@ -16,18 +16,20 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * The files of a mounted certificate. What they hold is used if it works; otherwise the last
- * certificate that did stays in use, and the log says why.
+ * Watches the files of a mounted certificate. A new certificate is used if it is valid. Otherwise
+ * the last valid certificate stays in use, and the reason is logged.
  *
- * <p>The last line also stands, after its time, in {@code <java.io.tmpdir>/<name of the
- * directory>.state}, for the goal {@code status}: in the log it is soon far from the end.
+ * <p>The latest log message is also written, with a timestamp, to
+ * {@code <java.io.tmpdir>/<directory name>.state}. The {@code status} goal reads that file, because
+ * the message soon scrolls out of the log.
  */
 final class CertificateFiles {
   private static final Logger LOG = LoggerFactory.getLogger(MountedCertificate.class);
   private static final long PAUSE_SECONDS = 5;
 
   /**
-   * Kafka makes a factory for each listener and client: all of a process have one last good one.
+   * One instance per directory. Kafka creates an engine factory for each listener and client, and
+   * all of them must share the last valid certificate.
    */
   private static final Map<Path, CertificateFiles> ALL = new ConcurrentHashMap<>();
 
@@ -35,20 +37,20 @@ final class CertificateFiles {
   private final Map<String, ?> options;
   private List<String> texts;
   private PemCertificate used;
-  private String said = "";
+  private String lastMessage = "";
 
   private CertificateFiles(Path directory, Map<String, ?> options) {
     this.directory = directory;
     this.options = options;
   }
 
-  /** Keeps log and state up to date while nothing connects. */
+  /** Polls the files, so that the log and the state file stay current without new connections. */
   private void watch() {
     usable();
     CompletableFuture.delayedExecutor(PAUSE_SECONDS, TimeUnit.SECONDS).execute(this::watch);
   }
 
-  /** Returns the files that the options of a listener name. */
+  /** Returns the watcher for the keystore directory in a listener's config. */
   static CertificateFiles of(Map<String, ?> options) {
     return ALL.computeIfAbsent(Path.of((String) options.get(PemCertificate.KEYS)), directory -> {
       CertificateFiles files = new CertificateFiles(directory, options);
@@ -57,12 +59,15 @@ final class CertificateFiles {
     });
   }
 
-  /** Returns what the files hold, or held when it was last usable. */
+  /**
+   * Returns the mounted certificate, or the last valid certificate if the mounted files are
+   * invalid.
+   */
   synchronized PemCertificate usable() {
     try {
       List<String> now = read();
       if (!now.equals(texts)) {
-        // The kubelet may have swapped the files between two of them.
+        // Read again: the kubelet may have replaced the files between two reads.
         now = read();
         PemCertificate next = new PemCertificate(now.get(0), now.get(1), now.get(2));
         if (used != null) {
@@ -72,7 +77,7 @@ final class CertificateFiles {
         texts = now;
       }
       String line = "New connections use the certificate in " + directory + ": " + used;
-      if (isNew(line)) {
+      if (recordIfChanged(line)) {
         LOG.info(line);
       }
     } catch (IOException | GeneralSecurityException | RuntimeException e) {
@@ -80,8 +85,8 @@ final class CertificateFiles {
       if (used == null) {
         throw new KafkaException(line, e);
       }
-      if (isNew(line + ". New connections still use " + used)) {
-        LOG.error(said);
+      if (recordIfChanged(line + ". New connections still use " + used)) {
+        LOG.error(lastMessage);
       }
     }
     return used;
@@ -106,12 +111,15 @@ final class CertificateFiles {
     return e instanceof NoSuchFileException ? e.getMessage() + " is missing" : e.getMessage();
   }
 
-  /** Returns whether a line is not the last one; then it becomes the state. */
-  private boolean isNew(String line) {
-    if (line.equals(said)) {
+  /**
+   * Writes the message to the state file if it differs from the previous message, and returns
+   * whether it did.
+   */
+  private boolean recordIfChanged(String line) {
+    if (line.equals(lastMessage)) {
       return false;
     }
-    said = line;
+    lastMessage = line;
     try {
       Files.writeString(
           Path.of(System.getProperty("java.io.tmpdir"), directory.getFileName() + ".state"),

@@ -11,7 +11,10 @@ import java.util.Map;
 import java.util.Properties;
 import java.util.TreeMap;
 
-/** The properties file of a controller: its disks, and how the controllers find each other. */
+/**
+ * The properties file of a Kafka node: its log directories, its listeners and the controller
+ * addresses.
+ */
 final class ControllerFile {
   private static final String VOTERS = "controller.quorum.voters";
   private static final String SERVERS = "controller.quorum.bootstrap.servers";
@@ -19,11 +22,7 @@ final class ControllerFile {
   private final String pod;
   private final Properties options = new Properties();
 
-  /**
-   * Reads it.
-   *
-   * @param file {@code <pod>.properties}
-   */
+  /** @param file the file {@code <pod>.properties} */
   ControllerFile(Path file) throws IOException {
     this.pod = file.getFileName().toString().replaceFirst("\\.properties$", "");
     try (Reader reader = Files.newBufferedReader(file)) {
@@ -31,7 +30,6 @@ final class ControllerFile {
     }
   }
 
-  /** Returns the name of the pod. */
   String pod() {
     return pod;
   }
@@ -40,7 +38,7 @@ final class ControllerFile {
     return Integer.parseInt(options.getProperty("node.id").trim());
   }
 
-  /** Returns the directories of the disks; the first one holds the metadata. */
+  /** Returns the log directories. The first directory holds the metadata log. */
   List<Path> directories() {
     List<Path> directories = new ArrayList<>();
     for (String option : new String[] {"metadata.log.dir", "log.dirs"}) {
@@ -51,12 +49,12 @@ final class ControllerFile {
     return directories;
   }
 
-  /** Returns the address by which the others know this controller. */
+  /** Returns the address at which the other controllers reach this controller. */
   String address() {
     return controllers().get(pod);
   }
 
-  /** Returns the addresses of the other controllers by the names of their pods. */
+  /** Returns the addresses of the other controllers, by pod name. */
   Map<String, String> others() {
     Map<String, String> others = controllers();
     others.remove(pod);
@@ -69,19 +67,22 @@ final class ControllerFile {
       String address = voter.substring(voter.indexOf('@') + 1);
       controllers.put(podOf(address), address);
     }
-    // A quorum that has grown has more controllers than those that it began with.
+    // After a scale-up, the bootstrap servers include controllers that the static voter list lacks.
     for (String address : list(SERVERS)) {
       controllers.put(podOf(address), address);
     }
     return controllers;
   }
 
-  /** Returns whether the quorum has more voters than the list that this node began with. */
-  boolean hasGrown() {
+  /** Returns whether this node is one of the original voters of a quorum that was scaled up. */
+  boolean isScaledUp() {
     return !list(VOTERS).isEmpty() && !list(SERVERS).isEmpty();
   }
 
-  /** Returns the options of a voter that the quorum knows by its disk, not by this list. */
+  /**
+   * Returns the config for formatting as a dynamic voter: bootstrap servers replace the static
+   * voter list.
+   */
   Properties withoutVoters() {
     Properties others = new Properties();
     others.putAll(options);
@@ -90,12 +91,12 @@ final class ControllerFile {
     return others;
   }
 
-  /** The host name of a pod begins with its name. */
+  /** Returns the pod name, which is the first label of the host name. */
   private static String podOf(String address) {
     return address.replaceFirst("[.:].*", "");
   }
 
-  /** Returns where Kafka listens for other controllers, {@code :9093}. */
+  /** Returns the bind address of the controller listener, such as {@code :9093}. */
   String bindAddress() {
     return ofListener("listeners", listener(), "://");
   }
@@ -114,17 +115,17 @@ final class ControllerFile {
     return list("controller.listener.names").get(0);
   }
 
-  /** Returns the options of a client that connects to controllers as this one does. */
+  /** Returns the client config for the controller listener, with this node's credentials. */
   Properties client() {
     return client(listener());
   }
 
-  /** Returns the address at which other brokers reach this one. */
+  /** Returns the advertised address of the inter-broker listener. */
   String brokerAddress() {
     return ofListener("advertised.listeners", brokerListener(), "://");
   }
 
-  /** Returns the options of a client that connects to this broker as the others do. */
+  /** Returns the client config for this broker's inter-broker listener. */
   Properties brokerClient() {
     Properties client = client(brokerListener());
     client.put("bootstrap.servers", brokerAddress());

@@ -18,16 +18,19 @@ import java.util.concurrent.Executors;
 import java.util.function.Supplier;
 
 /**
- * The port of a controller while its disk is not formatted, and those of the others. A client that
- * says nothing and closes its side gets one line: {@code kafka-k3s <address> <process> <disk>}.
- * Kafka closes such a connection without a word, so silence means that it runs there.
+ * The handshake by which controllers with unformatted disks learn each other's state.
+ *
+ * <p>While its disk is unformatted, a controller listens on Kafka's controller port. A client that
+ * closes its output without sending anything receives one line: {@code kafka-k3s <address> <process
+ * id> <disk state>}. The server accepts no commands. Kafka itself closes such a connection without
+ * a reply, so an empty reply means that Kafka is running.
  */
 final class ControllerPort {
   private static final String GREETING = "kafka-k3s ";
   private static final int MAX_GREETING = 1_000;
   private static final int CONNECT_MILLIS = 3_000;
 
-  /** On a busy node, Kafka closes a connection late. */
+  /** A long timeout, because Kafka can be slow to close a connection on a busy node. */
   private static final int READ_MILLIS = 15_000;
 
   private final Map<String, String> others;
@@ -37,20 +40,16 @@ final class ControllerPort {
     return thread;
   });
 
-  /**
-   * Makes one.
-   *
-   * @param others the addresses of the other controllers by the names of their pods
-   */
+  /** @param others the addresses of the other controllers, by pod name */
   ControllerPort(Map<String, String> others) {
     this.others = others;
   }
 
   /**
-   * Answers from now on, as a new process.
+   * Starts answering handshakes in the background, with a new process id.
    *
-   * @param bound where it listens, {@code :9093}
-   * @param address by which the others know it
+   * @param bound the bind address, such as {@code :9093}
+   * @param address the address at which the other controllers reach this controller
    */
   void open(String bound, String address, Supplier<Disk> disk) throws IOException {
     String process = UUID.randomUUID().toString();
@@ -78,11 +77,11 @@ final class ControllerPort {
         closed.getOutputStream().write(line.getBytes(StandardCharsets.UTF_8));
       }
     } catch (IOException e) {
-      // The other one asks again.
+      // The client retries.
     }
   }
 
-  /** Asks all others at the same time, and returns once each has answered or did not in time. */
+  /** Queries all other controllers in parallel, and waits until each has answered or timed out. */
   Map<String, Answer> askOthers() {
     Map<String, CompletableFuture<Answer>> asked = new TreeMap<>();
     others.forEach((pod, address) ->
@@ -119,10 +118,10 @@ final class ControllerPort {
     if (!answer.startsWith(GREETING)) {
       return new Answer(Disk.RUNNING, "");
     }
-    String[] words = answer.substring(GREETING.length()).split(" ");
+    String[] fields = answer.substring(GREETING.length()).split(" ");
     for (Disk disk : Disk.values()) {
-      if (words.length == 3 && words[0].equals(address) && words[2].equals(disk.name())) {
-        return new Answer(disk, words[1]);
+      if (fields.length == 3 && fields[0].equals(address) && fields[2].equals(disk.name())) {
+        return new Answer(disk, fields[1]);
       }
     }
     return new Answer(Disk.UNKNOWN, "another pod has its address");

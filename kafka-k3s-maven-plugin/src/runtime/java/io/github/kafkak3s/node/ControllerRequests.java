@@ -16,13 +16,17 @@ import org.apache.kafka.common.requests.RequestHeader;
 import org.apache.kafka.common.security.ssl.DefaultSslEngineFactory;
 
 /**
- * Requests to one controller. Kafka's admin client cannot send them in every cluster: it begins
+ * Sends single requests to a controller. Kafka's admin client cannot be used, because it starts
  * with DescribeCluster, which controllers reject below metadata version 3.7 (KIP-919).
  */
 final class ControllerRequests {
   private ControllerRequests() {}
 
-  /** Connects as this node does, and returns the response; fails on an error in it. */
+  /**
+   * Sends a request with this node's credentials, and returns the response.
+   *
+   * @throws IOException if the connection fails or the response contains an error
+   */
   static ApiMessage send(ControllerFile node, String address, AbstractRequest request)
       throws IOException {
     RequestHeader header = new RequestHeader(request.apiKey(), request.version(), "format", 0);

@@ -1,6 +1,7 @@
 package io.github.kafkak3s.node;
 
 import io.github.kafkak3s.node.Answer.Disk;
+import io.github.kafkak3s.node.FormatPermission.Reason;
 import java.io.IOException;
 import java.io.OutputStream;
 import java.io.PrintStream;
@@ -8,68 +9,65 @@ import java.io.UncheckedIOException;
 import java.nio.file.DirectoryStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.nio.file.StandardCopyOption;
 import java.security.Security;
 import java.util.ArrayList;
-import java.util.Collection;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.concurrent.TimeUnit;
 
 /**
- * Waits until a controller may format its empty disk. Two empty voters of three would elect each
- * other and erase the cluster, so it may only
+ * The format guard: waits until a controller may format its empty disk.
+ *
+ * <p>Two empty voters out of three would elect each other and erase the cluster. Formatting is
+ * therefore allowed in only three cases:
  *
  * <ol>
- *   <li>where all controllers have empty disks at the same time: this is a new cluster;
- *   <li>where the others run and need nothing from the lost disk any more ({@link RunningQuorum});
- *   <li>where a person has made the file {@code may-format} beside the metadata.
+ *   <li>All controllers have empty disks at the same time ({@link NewClusterCheck}).
+ *   <li>The other voters are running and no longer depend on the lost disk ({@link RunningQuorum}).
+ *   <li>An administrator has created the file {@code may-format} ({@link FormatPermission}).
  * </ol>
  *
- * <p>The permission is kept in that file until the disk is formatted. It does not expire: a
- * controller that is not formatted neither votes nor acknowledges, like one that is slow. It is
- * used once a majority has it or runs, since the others could not find all disks empty otherwise.
+ * <p>A controller uses its permission only once a majority has permission or is running. Otherwise
+ * it would stop reporting an empty disk before the other controllers had confirmed the first case.
  */
 public final class EmptyDisk {
-  private static final String PERMISSION = "may-format";
   private static final String METADATA = "__cluster_metadata-0";
-  private static final String NEW_CLUSTER =
-      "all controllers have empty disks: this is a new cluster";
   private static final long PAUSE_MILLIS = 500;
 
-  /** How long a controller that may format its disk lets others find all disks empty. */
-  private static final long HELP_NANOS = TimeUnit.SECONDS.toNanos(10);
+  /** How long a permitted majority waits for the remaining controllers to get permission too. */
+  private static final long MINORITY_WAIT_NANOS = TimeUnit.SECONDS.toNanos(10);
 
-  /** From when on controllers that wait for each other need a person. */
-  private static final long START_NANOS = TimeUnit.MINUTES.toNanos(1);
+  /** The waiting time after which log messages point to the runbook. */
+  private static final long RUNBOOK_HINT_NANOS = TimeUnit.MINUTES.toNanos(1);
 
   private final ControllerFile file;
   private final Path policy;
   private final Path disk;
-  private final Path permission;
+  private final FormatPermission permission;
   private final ControllerPort port;
   private final RunningQuorum quorum;
   private final long start = System.nanoTime();
-  private String said = "";
+  private String lastMessage = "";
 
   private EmptyDisk(Path file, Path policy) throws IOException {
     this.file = new ControllerFile(file);
     this.policy = policy;
     this.disk = this.file.directories().get(0);
-    this.permission = disk.resolve(PERMISSION);
+    this.permission = new FormatPermission(disk);
     this.port = new ControllerPort(this.file.others());
     this.quorum = new RunningQuorum(this.file);
   }
 
   /**
-   * Returns once the disk may be formatted.
+   * Exits with code 0 once the disk may be formatted.
    *
-   * @param arguments the properties file of the controller, and the policy, which holds
-   *     {@code bootstrap=true} where a new cluster may form
+   * @param arguments the controller's properties file and the format policy, which contains
+   *     {@code bootstrap=true} if a new cluster may form
    */
   public static void main(String[] arguments) throws Exception {
     PrintStream errors = System.err;
-    // Kafka's client logs each attempt there.
+    // Kafka's client would log every failed connection attempt to standard error.
     System.setErr(new PrintStream(OutputStream.nullOutputStream()));
     Security.setProperty("networkaddress.cache.ttl", "1");
     Security.setProperty("networkaddress.cache.negative.ttl", "0");
@@ -88,65 +86,71 @@ public final class EmptyDisk {
     Map<String, Answer> before = Map.of();
     Map<String, Answer> now = port.askOthers();
     while (!isPermitted(now)) {
-      decide(before, now);
+      List<String> running = running(now);
+      if (running.isEmpty()) {
+        tryNewCluster(before, now);
+      } else {
+        tryRejoin(running, now);
+      }
       Thread.sleep(PAUSE_MILLIS);
       before = now;
       now = port.askOthers();
     }
     awaitMajority();
-    List<String> identity = identity();
-    if (!identity.isEmpty()) {
-      VoterDisk.format(file, identity.get(0), identity.get(1));
+    Optional<VoterIdentity> identity = permission.identity();
+    if (identity.isPresent()) {
+      VoterDisk.format(file, identity.get());
     }
-    // From now on it counts as formatted: the permission must not outlive the first vote.
+    // This directory marks the disk as formatted. The permission must be gone before the first
+    // vote.
     Files.createDirectories(disk.resolve(METADATA));
-    Files.delete(permission);
+    permission.delete();
   }
 
   /**
-   * Returns whether there is a permission that can be used. In a quorum that has grown, a node that
-   * knows the first voters alone would elect itself: it needs an identity, unless no other
-   * controller has metadata.
+   * Returns whether a usable permission exists. After a scale-up, a node formatted with only the
+   * original voter list would elect itself. Such a node also needs a voter identity, unless no
+   * other controller has metadata.
    */
   private boolean isPermitted(Map<String, Answer> now) throws IOException {
-    return Files.exists(permission)
-        && (!file.hasGrown()
-            || !identity().isEmpty()
-            || Files.readAllLines(permission).contains(NEW_CLUSTER)
+    return permission.exists()
+        && (!file.isScaledUp()
+            || permission.identity().isPresent()
+            || permission.hasReason(Reason.NEW_CLUSTER)
             || now.values().stream().allMatch(Answer::isUnformatted));
   }
 
-  /** Returns the cluster id and the voters of {@link RunningQuorum#identity}. */
-  private List<String> identity() throws IOException {
-    List<String> lines = Files.readAllLines(permission);
-    return lines.size() < 3 ? List.of() : lines.subList(1, 3);
+  private void tryRejoin(List<String> running, Map<String, Answer> now) throws IOException {
+    RejoinCheck check = quorum.check(running);
+    if (check.outcome() == RejoinCheck.Outcome.SAFE) {
+      permit(Reason.QUORUM_CAUGHT_UP, quorum.identity());
+    } else if (file.isScaledUp() && permission.isBlank()) {
+      permit(Reason.ADMINISTRATOR, Optional.of(quorum.identityWithoutLeader(running.get(0))));
+    } else {
+      log("has an empty disk, and waits until " + check.awaited(), now);
+    }
   }
 
-  private void decide(Map<String, Answer> before, Map<String, Answer> now) throws IOException {
-    Collection<Answer> answers = now.values();
-    List<String> running = running(now);
-    if (!running.isEmpty()) {
-      String obstacle = quorum.obstacle(running);
-      if (obstacle.isEmpty()) {
-        permit("the other controllers run and have all metadata", quorum.identity());
-      } else if (file.hasGrown() && Files.exists(permission) && Files.size(permission) == 0) {
-        permit("a person has allowed it", quorum.identityWithoutLeader(running.get(0)));
-      } else {
-        say("has an empty disk, and waits until " + obstacle, now);
-      }
-    } else if (answers.stream().anyMatch(answer -> answer.disk() == Disk.UNKNOWN)) {
-      say("has an empty disk, and waits until all controllers answer", now);
-    } else if (state() == Disk.LOST
-        || answers.stream().anyMatch(each -> each.disk() == Disk.LOST)) {
-      say("cannot form a new cluster: disks hold records of a lost one", now);
-    } else if (!Files.readAllLines(policy).contains("bootstrap=true")) {
-      say(
-          "cannot form a new cluster: all controllers have empty disks, but bootstrap is false",
-          now);
-    } else if (now.entrySet().stream()
-        .allMatch(each -> each.getValue().isOfSameProcess(before.get(each.getKey())))) {
-      // Between both rounds there was a moment at which all disks were empty.
-      permit(NEW_CLUSTER, List.of());
+  private void tryNewCluster(Map<String, Answer> before, Map<String, Answer> now)
+      throws IOException {
+    boolean mayBootstrap = Files.readAllLines(policy).contains("bootstrap=true");
+    switch (NewClusterCheck.of(state(), mayBootstrap, before, now)) {
+      case SAFE:
+        permit(Reason.NEW_CLUSTER, Optional.empty());
+        break;
+      case CONTROLLER_MAY_HAVE_METADATA:
+        log("has an empty disk, and waits until all controllers answer", now);
+        break;
+      case RECORDS_EXIST:
+        log("cannot form a new cluster: disks hold records of a lost one", now);
+        break;
+      case BOOTSTRAP_DISABLED:
+        log(
+            "cannot form a new cluster: all controllers have empty disks, but bootstrap is false",
+            now);
+        break;
+      case UNCONFIRMED:
+        break;
     }
   }
 
@@ -159,14 +163,14 @@ public final class EmptyDisk {
           now.values().stream().filter(each -> each.disk() == Disk.PERMITTED).count();
       int running = running(now).size();
       if (1 + permitted + running >= majority) {
-        end = end == 0 ? System.nanoTime() + HELP_NANOS : end;
+        end = end == 0 ? System.nanoTime() + MINORITY_WAIT_NANOS : end;
         if (running > 0 || permitted == now.size() || System.nanoTime() > end) {
-          // The others are to see this permission, too.
+          // Keep answering briefly, so that the other controllers see this permission too.
           Thread.sleep(running > 0 ? 0 : 2 * PAUSE_MILLIS);
           return;
         }
       }
-      say("may format its disk, and waits until most controllers may", now);
+      log("may format its disk, and waits until most controllers may", now);
       Thread.sleep(PAUSE_MILLIS);
     }
   }
@@ -181,9 +185,9 @@ public final class EmptyDisk {
     return running;
   }
 
-  /** Returns what is on the disks of this node. */
+  /** Returns the state of this controller's disks. */
   private Disk state() {
-    if (Files.exists(permission)) {
+    if (permission.exists()) {
       return Disk.PERMITTED;
     }
     for (Path directory : file.directories()) {
@@ -200,25 +204,24 @@ public final class EmptyDisk {
     return Disk.EMPTY;
   }
 
-  private void permit(String why, List<String> identity) throws IOException {
-    System.out.println(file.pod() + " formats its disk: " + why + ".");
-    List<String> lines = new ArrayList<>(List.of(why));
-    lines.addAll(identity);
-    Path whole = Files.write(disk.resolve(PERMISSION + ".part"), lines);
-    Files.move(whole, permission, StandardCopyOption.REPLACE_EXISTING);
+  private void permit(Reason reason, Optional<VoterIdentity> identity) throws IOException {
+    System.out.println(file.pod() + " formats its disk: " + reason.text() + ".");
+    permission.grant(reason, identity);
   }
 
-  /** Prints what is missing when it changes. */
-  private void say(String what, Map<String, Answer> answers) {
-    StringBuilder text = new StringBuilder(file.pod() + " " + what + ".");
+  /**
+   * Logs why the controller is waiting, with the other controllers' states, if that has changed.
+   */
+  private void log(String reason, Map<String, Answer> answers) {
+    StringBuilder text = new StringBuilder(file.pod() + " " + reason + ".");
     answers.forEach(
         (pod, answer) -> text.append(' ').append(pod).append(' ').append(answer).append('.'));
-    if (System.nanoTime() - start > START_NANOS) {
+    if (System.nanoTime() - start > RUNBOOK_HINT_NANOS) {
       text.append(" If this does not change, see docs/replace-a-disk.md.");
     }
-    if (!text.toString().equals(said)) {
-      said = text.toString();
-      System.out.println(said);
+    if (!text.toString().equals(lastMessage)) {
+      lastMessage = text.toString();
+      System.out.println(lastMessage);
     }
   }
 }

@@ -7,10 +7,11 @@ import javax.net.ssl.SSLEngine;
 import org.apache.kafka.common.security.auth.SslEngineFactory;
 
 /**
- * Kafka's TLS engines (KIP-519) with the certificate that is mounted now: each new connection uses
- * the renewed one, so no renewal needs a restart. {@code ssl.keystore.location} is the directory
- * with {@code tls.crt} and {@code tls.key}, {@code ssl.truststore.location} the PEM file of the
- * authorities.
+ * An SSL engine factory (KIP-519) that uses the currently mounted certificate for each new
+ * connection, so that renewing a certificate needs no restart.
+ *
+ * <p>{@code ssl.keystore.location} is the directory with {@code tls.crt} and {@code tls.key}.
+ * {@code ssl.truststore.location} is the PEM file with the CA certificates.
  */
 public final class MountedCertificate implements SslEngineFactory {
   private Map<String, ?> options;
@@ -54,7 +55,10 @@ public final class MountedCertificate implements SslEngineFactory {
     return engines().truststore();
   }
 
-  /** The files decide, not the options of {@code kafka-configs}. */
+  /**
+   * Returns no configs: certificates change through the mounted files, not through
+   * {@code kafka-configs}.
+   */
   @Override
   public Set<String> reconfigurableConfigs() {
     return Set.of();
@@ -67,6 +71,6 @@ public final class MountedCertificate implements SslEngineFactory {
 
   @Override
   public void close() {
-    // The engines of open connections stay.
+    // Open connections keep their engines.
   }
 }

@@ -22,16 +22,16 @@ import org.apache.kafka.common.Node;
 import org.apache.kafka.common.TopicPartitionInfo;
 import org.apache.kafka.common.errors.UnknownTopicOrPartitionException;
 
-/** The replicas on the disks of this broker, and whether they are in sync. Not thread-safe. */
+/** Checks whether the replicas on this broker's disks are in sync. Not thread-safe. */
 final class OwnReplicas {
-  /** Topics of one request: what a broker with thousands of them answers stays small. */
-  private static final int AT_ONCE = 500;
+  /** The number of topics per request, which bounds the response size. */
+  private static final int TOPICS_PER_REQUEST = 500;
 
   private static final int CONNECT_MS = 1_000;
 
   /**
-   * How long a partition may have no leader until it counts as in sync: its leader may be gone for
-   * good, or be the next broker of the same update.
+   * The time after which a leaderless partition no longer blocks readiness. Its leader may be
+   * permanently lost, or may be the next broker in the same rolling update.
    */
   private static final long LEADER_SECONDS = 60;
 
@@ -39,8 +39,8 @@ final class OwnReplicas {
   private final String pod;
   private final int id;
 
-  /** How many replicas of each topic are on the disks, without the topics that were in sync. */
-  private Map<String, Integer> open;
+  /** The number of local replicas of each topic that has not been seen in sync yet. */
+  private Map<String, Integer> pending;
 
   private int replicas;
   private Admin admin;
@@ -53,19 +53,19 @@ final class OwnReplicas {
   }
 
   /**
-   * Returns what is missing, as a text that is empty while the broker starts; nothing once all of
-   * its replicas have been in sync.
+   * Returns the reason why the broker is not ready, or empty once all its replicas have been in
+   * sync. The reason is blank while Kafka is still starting.
    */
-  Optional<String> missing() {
+  Optional<String> reasonNotReady() {
     try {
-      if (open == null) {
+      if (pending == null) {
         if (!accepts(broker.brokerAddress())) {
           return Optional.of("");
         }
-        // Kafka opens its port after it has made a directory for each replica.
-        open = onDisks();
-        replicas = open.values().stream().mapToInt(Integer::intValue).sum();
-        if (open.isEmpty()) {
+        // Kafka opens its port only after it has created a directory for each replica.
+        pending = countReplicasOnDisk();
+        replicas = pending.values().stream().mapToInt(Integer::intValue).sum();
+        if (pending.isEmpty()) {
           return Optional.empty();
         }
         leadersDue = System.nanoTime() + TimeUnit.SECONDS.toNanos(LEADER_SECONDS);
@@ -78,7 +78,7 @@ final class OwnReplicas {
           ? Optional.empty()
           : Optional.of(pod + " copies " + behind + " of " + replicas + " partitions");
     } catch (ExecutionException e) {
-      close(); // The next client reads the certificate that is mounted then.
+      close(); // A new client picks up a renewed certificate.
       return Optional.of(pod + " does not respond: " + e.getCause());
     } catch (IOException | RuntimeException e) {
       return Optional.of("the replicas of " + pod + " are unknown: " + e);
@@ -96,16 +96,16 @@ final class OwnReplicas {
   }
 
   private int behind() throws ExecutionException, InterruptedException {
-    List<String> names = new ArrayList<>(open.keySet());
+    List<String> names = new ArrayList<>(pending.keySet());
     int all = 0;
-    for (int from = 0; from < names.size(); from += AT_ONCE) {
-      List<String> some = names.subList(from, Math.min(from + AT_ONCE, names.size()));
+    for (int from = 0; from < names.size(); from += TOPICS_PER_REQUEST) {
+      List<String> some = names.subList(from, Math.min(from + TOPICS_PER_REQUEST, names.size()));
       for (Map.Entry<String, KafkaFuture<TopicDescription>> topic :
           admin.describeTopics(some).topicNameValues().entrySet()) {
         int behind = behind(topic.getValue());
         all += behind;
         if (behind == 0) {
-          open.remove(topic.getKey());
+          pending.remove(topic.getKey());
         }
       }
     }
@@ -136,7 +136,7 @@ final class OwnReplicas {
     return nodes.stream().anyMatch(node -> node.id() == id);
   }
 
-  private Map<String, Integer> onDisks() throws IOException {
+  private Map<String, Integer> countReplicasOnDisk() throws IOException {
     Map<String, Integer> topics = new TreeMap<>();
     for (Path disk : broker.directories()) {
       try (DirectoryStream<Path> entries = Files.newDirectoryStream(disk)) {

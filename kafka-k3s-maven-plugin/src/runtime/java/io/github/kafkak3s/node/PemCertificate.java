@@ -11,6 +11,7 @@ import java.util.Collection;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import javax.net.ssl.TrustManagerFactory;
 import javax.net.ssl.X509TrustManager;
 import org.apache.kafka.common.KafkaException;
@@ -18,12 +19,14 @@ import org.apache.kafka.common.config.types.Password;
 import org.apache.kafka.common.security.auth.SslEngineFactory;
 import org.apache.kafka.common.security.ssl.DefaultSslEngineFactory;
 
-/** A certificate with its key, and the authorities that are trusted, as Kafka reads them. */
+/**
+ * A certificate chain with its private key and the trusted CAs, parsed by Kafka's own PEM reader.
+ */
 final class PemCertificate {
   static final String KEYS = "ssl.keystore.location";
   static final String TRUST = "ssl.truststore.location";
 
-  /** The options with the host names by which others reach a node. */
+  /** The config properties that contain the host names of Kafka nodes. */
   private static final List<String> HOSTS = List.of(
       "advertised.listeners", "controller.quorum.voters", "controller.quorum.bootstrap.servers");
 
@@ -32,10 +35,10 @@ final class PemCertificate {
   private final PrivateKey key;
   private final int authorities;
 
-  /** Why nodes with the same files would have rejected it when it was read; else empty. */
-  private final String distrust;
+  /** The reason why the CAs rejected the chain when it was read; empty if they accepted it. */
+  private final Optional<String> trustError;
 
-  /** Reads the texts of {@code tls.crt}, {@code tls.key} and {@code ca.crt}. */
+  /** Parses the contents of {@code tls.crt}, {@code tls.key} and {@code ca.crt}. */
   PemCertificate(String chain, String key, String authorities) throws GeneralSecurityException {
     stores = Map.of(
         "ssl.keystore.type", "PEM",
@@ -56,17 +59,21 @@ final class PemCertificate {
           "none"));
     } catch (KafkaException e) {
       throw new GeneralSecurityException(
-          key.contains("BEGIN PRIVATE KEY") ? deepest(e) : "tls.key is not a PKCS#8 key", e);
+          key.contains("BEGIN PRIVATE KEY") ? rootCauseMessage(e) : "tls.key is not a PKCS#8 key",
+          e);
     }
     String alias = read.keystore().aliases().nextElement();
     this.chain =
         Arrays.stream(read.keystore().getCertificateChain(alias)).toArray(X509Certificate[]::new);
     this.key = (PrivateKey) read.keystore().getKey(alias, null);
     this.authorities = read.truststore().size();
-    this.distrust = distrust(this.chain, read.truststore());
+    this.trustError = trustError(this.chain, read.truststore());
   }
 
-  /** Returns Kafka's own engines for it, with the other options of a listener. */
+  /**
+   * Returns Kafka's default engine factory for this certificate, with the rest of a listener's
+   * config.
+   */
   SslEngineFactory engines(Map<String, ?> options) {
     Map<String, Object> all = new HashMap<>(options);
     all.remove(KEYS);
@@ -78,37 +85,38 @@ final class PemCertificate {
   }
 
   /**
-   * Throws where connections would fail that worked with the last one. That need not have been
-   * trusted when it was read: an external listener may have an authority of its own.
+   * Throws if this certificate would break connections that work with the previous certificate.
+   * Trust is checked only if the previous certificate was trusted, because an external listener may
+   * use a different CA.
    */
   void checkAsSuccessorOf(PemCertificate last, Map<String, ?> options)
       throws GeneralSecurityException {
-    refuseIf(!hasItsKey(), "tls.key is not the key of tls.crt");
+    rejectIf(!keyMatchesCertificate(), "tls.key is not the key of tls.crt");
     Instant start = chain[0].getNotBefore().toInstant();
     Instant end = chain[0].getNotAfter().toInstant();
-    refuseIf(Instant.now().isBefore(start), "tls.crt is not valid before " + start);
-    refuseIf(Instant.now().isAfter(end), "tls.crt expired on " + end);
-    refuseIf(
-        !distrust.isEmpty() && last.distrust.isEmpty(),
-        "other nodes would reject tls.crt with this ca.crt (" + distrust + ")");
+    rejectIf(Instant.now().isBefore(start), "tls.crt is not valid before " + start);
+    rejectIf(Instant.now().isAfter(end), "tls.crt expired on " + end);
+    rejectIf(
+        trustError.isPresent() && last.trustError.isEmpty(),
+        "other nodes would reject tls.crt with this ca.crt (" + trustError.orElse("") + ")");
     List<String> superUsers = List.of(String.valueOf(options.get("super.users")).split(";"));
-    refuseIf(
+    rejectIf(
         superUsers.contains(last.user()) && !superUsers.contains(user()),
         "its principal is " + user() + ", but super.users has " + last.user());
     for (String option : HOSTS) {
       for (String host : String.valueOf(options.get(option)).split("[^\\w.-]+")) {
-        refuseIf(last.isFor(host) && !isFor(host), "tls.crt lacks the host name " + host);
+        rejectIf(last.coversHost(host) && !coversHost(host), "tls.crt lacks the host name " + host);
       }
     }
   }
 
-  private static void refuseIf(boolean isWrong, String reason) throws GeneralSecurityException {
+  private static void rejectIf(boolean isWrong, String reason) throws GeneralSecurityException {
     if (isWrong) {
       throw new GeneralSecurityException(reason);
     }
   }
 
-  private boolean hasItsKey() {
+  private boolean keyMatchesCertificate() {
     try {
       Signature signature =
           Signature.getInstance("SHA256with" + key.getAlgorithm().replace("EC", "ECDSA"));
@@ -117,11 +125,11 @@ final class PemCertificate {
       signature.initVerify(chain[0].getPublicKey());
       return signature.verify(signed);
     } catch (GeneralSecurityException e) {
-      return false; // The keys are of two kinds or sizes.
+      return false; // The keys differ in algorithm or size.
     }
   }
 
-  private static String distrust(X509Certificate[] chain, KeyStore authorities) {
+  private static Optional<String> trustError(X509Certificate[] chain, KeyStore authorities) {
     try {
       TrustManagerFactory managers =
           TrustManagerFactory.getInstance(TrustManagerFactory.getDefaultAlgorithm());
@@ -129,9 +137,9 @@ final class PemCertificate {
       X509TrustManager manager = (X509TrustManager) managers.getTrustManagers()[0];
       manager.checkClientTrusted(chain, "UNKNOWN");
       manager.checkServerTrusted(chain, "UNKNOWN");
-      return "";
+      return Optional.empty();
     } catch (GeneralSecurityException e) {
-      return deepest(e);
+      return Optional.of(rootCauseMessage(e));
     }
   }
 
@@ -139,7 +147,7 @@ final class PemCertificate {
     return "User:" + chain[0].getSubjectX500Principal().getName();
   }
 
-  private boolean isFor(String host) throws GeneralSecurityException {
+  private boolean coversHost(String host) throws GeneralSecurityException {
     Collection<List<?>> names = chain[0].getSubjectAlternativeNames();
     String wildcard = host.replaceFirst("^[^.]+\\.", "*.");
     return names != null
@@ -148,10 +156,10 @@ final class PemCertificate {
             .anyMatch(name -> name.equalsIgnoreCase(host) || name.equalsIgnoreCase(wildcard));
   }
 
-  private static String deepest(Throwable e) {
+  private static String rootCauseMessage(Throwable e) {
     return e.getCause() == null
         ? String.valueOf(e.getMessage()).replaceAll("\\R", " ")
-        : deepest(e.getCause());
+        : rootCauseMessage(e.getCause());
   }
 
   @Override

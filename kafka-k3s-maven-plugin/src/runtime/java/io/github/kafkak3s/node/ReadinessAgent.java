@@ -4,29 +4,30 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
+import java.util.Optional;
 
 /**
- * A Java agent that tells the readiness probe when the replicas of a broker are in sync. It runs in
- * the broker's own JVM: a tool of Kafka would need a JVM of its own for each question, on a busy
- * node longer than any probe may take.
+ * A Java agent that reports to the readiness probe when a broker's replicas are in sync. It runs in
+ * the broker's JVM, because starting a Kafka tool for each probe takes too long on a busy node. It
+ * does not instrument any class.
  *
- * <p>{@code -javaagent:<jar>=<properties file of the broker>,<file>} writes into the file what is
- * missing, or {@value #READY}. From then on it asks no more until Kafka starts again.
+ * <p>{@code -javaagent:<jar>=<broker properties>,<status file>} writes either the reason for not
+ * being ready or {@value #READY} to the status file. The agent stops once the broker is ready.
  */
 public final class ReadinessAgent {
-  /** What the file says as soon as all replicas have been in sync once. */
+  /** The content of the status file once all replicas have been in sync. */
   public static final String READY = "in sync";
 
   private static final long PAUSE_MS = 1_000;
 
   private ReadinessAgent() {}
 
-  /** Called by the JVM before Kafka's own main method. */
+  /** Starts the agent. The JVM calls this before Kafka's main method. */
   public static void premain(String arguments) throws IOException {
     int comma = arguments.lastIndexOf(',');
     ControllerFile broker = new ControllerFile(Path.of(arguments.substring(0, comma)));
     Path state = Path.of(arguments.substring(comma + 1));
-    // The file of the last start is still there.
+    // Clear the status left by the previous run of the container.
     write(state, "");
     Thread thread = new Thread(() -> watch(new OwnReplicas(broker), state), "readiness");
     thread.setDaemon(true);
@@ -34,17 +35,20 @@ public final class ReadinessAgent {
   }
 
   private static void watch(OwnReplicas replicas, Path state) {
-    String said = "";
-    while (!said.equals(READY)) {
+    String written = "";
+    boolean isReady = false;
+    while (!isReady) {
       try {
         Thread.sleep(PAUSE_MS);
-        String now = replicas.missing().orElse(READY);
-        if (!now.equals(said)) {
-          write(state, now);
-          said = now;
+        Optional<String> reason = replicas.reasonNotReady();
+        String status = reason.orElse(READY);
+        if (!status.equals(written)) {
+          write(state, status);
+          written = status;
         }
+        isReady = reason.isEmpty();
       } catch (IOException e) {
-        said = e.toString(); // Written again after the pause.
+        // The write is retried after the pause.
       } catch (InterruptedException e) {
         Thread.currentThread().interrupt();
         return;
@@ -53,7 +57,7 @@ public final class ReadinessAgent {
     replicas.close();
   }
 
-  /** The probe never reads half of a sentence. */
+  /** Replaces the status file atomically. */
   private static void write(Path state, String text) throws IOException {
     Path next = state.resolveSibling(state.getFileName() + ".next");
     Files.writeString(next, text + "\n");

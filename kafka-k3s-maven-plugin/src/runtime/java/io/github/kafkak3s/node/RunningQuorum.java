@@ -3,6 +3,7 @@ package io.github.kafkak3s.node;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import org.apache.kafka.clients.admin.EndpointType;
 import org.apache.kafka.common.Uuid;
 import org.apache.kafka.common.internals.Topic;
@@ -16,17 +17,19 @@ import org.apache.kafka.common.requests.DescribeClusterRequest;
 import org.apache.kafka.common.requests.DescribeQuorumRequest;
 
 /**
- * The quorum of the other controllers, as its leader describes it. A voter whose disk is lost may
- * come back with an empty one when each other voter has fetched a record that the leader appended
- * after the first look, in the same epoch:
+ * Checks whether the running quorum can safely accept a voter that has lost its disk.
+ *
+ * <p>That is the case once every other voter has fetched a record that the leader appended after
+ * the first query, within the same leader epoch. Then:
  *
  * <ul>
- *   <li>then each of them has all that was committed before, whoever had acknowledged it;
- *   <li>and none of them is still a candidate whom the lost disk may have given its vote.
+ *   <li>every other voter has all records committed earlier, including those that the lost disk
+ *       acknowledged;
+ *   <li>no other voter is still a candidate in an election in which the lost disk may have voted.
  * </ul>
  *
- * A majority of them is not enough: with five voters, a candidate among the rest may still win by
- * that vote. By default the leader appends a record every 500 ms.
+ * <p>A majority is not enough: with five voters, a remaining candidate could still win with the
+ * lost vote. By default the leader appends a record every 500 ms.
  */
 final class RunningQuorum {
   private final ControllerFile file;
@@ -35,35 +38,31 @@ final class RunningQuorum {
   private PartitionData last;
   private DescribeQuorumResponseData.NodeCollection nodes;
 
-  /**
-   * Makes one.
-   *
-   * @param file of the controller whose disk is empty
-   */
+  /** @param file the config of the controller with the empty disk */
   RunningQuorum(ControllerFile file) {
     this.file = file;
   }
 
   /**
-   * Returns what the node has to wait for before it may format its disk; empty once it may.
+   * Queries the leader, and returns whether the disk may be formatted.
    *
-   * @param running the addresses of controllers that run
+   * @param running the addresses of the running controllers
    */
-  String obstacle(List<String> running) {
+  RejoinCheck check(List<String> running) {
     String failure = "";
     for (String address : running) {
       try {
-        look(address);
-        return behind();
+        describe(address);
+        return RejoinCheck.of(file.nodeId(), first, last);
       } catch (IOException e) {
         failure = e.getMessage();
       }
     }
-    return "the others have a leader (" + failure + ")";
+    return RejoinCheck.noLeader(failure);
   }
 
-  /** Fails unless the controller leads: no other one describes the quorum. */
-  private void look(String address) throws IOException {
+  /** Fetches the quorum state. Fails unless the controller is the leader. */
+  private void describe(String address) throws IOException {
     DescribeQuorumRequest request = new DescribeQuorumRequest.Builder(
             DescribeQuorumRequest.singletonRequest(Topic.CLUSTER_METADATA_TOPIC_PARTITION))
         .build((short) 2);
@@ -77,61 +76,33 @@ final class RunningQuorum {
     }
   }
 
-  /** Returns the end offset of the leader. */
-  private static long end(PartitionData quorum) {
-    return quorum.currentVoters().stream()
-        .filter(voter -> voter.replicaId() == quorum.leaderId())
-        .mapToLong(ReplicaState::logEndOffset)
-        .findFirst()
-        .orElse(Long.MAX_VALUE);
-  }
-
-  private String behind() {
-    if (end(last) == end(first)) {
-      return "the leader appends a record, after metadata.max.idle.interval.ms or for a new topic";
-    }
-    List<String> behind = new ArrayList<>();
-    for (ReplicaState voter : last.currentVoters()) {
-      boolean hasFetched = voter.logEndOffset() > end(first);
-      if (voter.replicaId() == file.nodeId() && hasFetched) {
-        return "the process that still runs as node " + file.nodeId() + " has ended";
-      }
-      if (voter.replicaId() != file.nodeId() && !hasFetched) {
-        behind.add(String.valueOf(voter.replicaId()));
-      }
-    }
-    return behind.isEmpty()
-        ? ""
-        : "each other voter has all metadata (not yet node " + String.join(", ", behind) + ")";
-  }
-
   /**
-   * Returns the cluster id, and the voters as {@code kafka-storage format --initial-controllers}
-   * takes them, of a quorum that knows its voters by their disks: the new disk gets the identity of
-   * the lost one. Empty where the quorum knows them by their ids alone, and where the node is no
-   * voter.
+   * Returns the identity that lets the new disk replace the lost disk in a dynamic quorum. Returns
+   * empty for a static quorum, and if this node is not a voter.
    */
-  List<String> identity() throws IOException {
+  Optional<VoterIdentity> identity() throws IOException {
     List<String> voters = new ArrayList<>();
     boolean isVoter = false;
     for (ReplicaState voter : last.currentVoters()) {
       if (voter.replicaDirectoryId().equals(Uuid.ZERO_UUID)) {
-        return List.of();
+        return Optional.empty();
       }
       isVoter |= voter.replicaId() == file.nodeId();
       Listener at = nodes.find(voter.replicaId()).listeners().iterator().next();
       voters.add(voter(voter.replicaId(), at.host() + ":" + at.port(), voter.replicaDirectoryId()));
     }
-    return isVoter ? List.of(clusterId(leader), String.join(",", voters)) : List.of();
+    return isVoter
+        ? Optional.of(new VoterIdentity(clusterId(leader), String.join(",", voters)))
+        : Optional.empty();
   }
 
   /**
-   * Returns the same for a quorum without a leader, which names no voters: this node, and one that
-   * does not exist. The node never wins an election then, and takes the true voters from the log of
-   * the next leader.
+   * Returns an identity for a dynamic quorum without a leader, whose voters cannot be queried. It
+   * lists this node and a nonexistent voter. This node then cannot win an election, and learns the
+   * real voters from the log of the next leader.
    */
-  List<String> identityWithoutLeader(String running) throws IOException {
-    return List.of(
+  VoterIdentity identityWithoutLeader(String running) throws IOException {
+    return new VoterIdentity(
         clusterId(running),
         voter(file.nodeId(), file.address(), Uuid.randomUuid()) + ","
             + voter(Integer.MAX_VALUE, running, Uuid.randomUuid()));
@@ -141,7 +112,10 @@ final class RunningQuorum {
     return id + "@" + address + ":" + directory;
   }
 
-  /** A quorum that knows its voters by their disks has metadata version 3.9 or later. */
+  /**
+   * DescribeCluster is available here, because a dynamic quorum needs metadata version 3.9 or
+   * later.
+   */
   private String clusterId(String address) throws IOException {
     DescribeClusterRequest request = new DescribeClusterRequest(
         new DescribeClusterRequestData().setEndpointType(EndpointType.CONTROLLER.id()), (short) 1);

@@ -8,38 +8,33 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 
 /**
- * The new disk of a voter whose quorum knows it by its disk, as one that has grown: it gets the
- * identity of the lost one. {@code kafka-storage} takes the list of voters only where the options
- * have none.
+ * Formats the new disk of a voter in a dynamic quorum, with the directory id of the lost disk. It
+ * calls {@code kafka-storage} with a copy of the config that has no static voter list, because the
+ * tool rejects {@code --initial-controllers} otherwise.
  */
 final class VoterDisk {
   private static final String TOOL = "kafka.tools.StorageTool";
 
   private VoterDisk() {}
 
-  /**
-   * Formats it.
-   *
-   * @param voters as {@code --initial-controllers} takes them
-   */
-  static void format(ControllerFile file, String clusterId, String voters) throws IOException {
+  static void format(ControllerFile file, VoterIdentity identity) throws IOException {
     Path options = Files.createTempFile("voter", ".properties");
     try (Writer writer = Files.newBufferedWriter(options)) {
       file.withoutVoters().store(writer, null);
     }
-    String[] words = {
+    String[] arguments = {
       "format",
       "--ignore-formatted",
-      "--cluster-id=" + clusterId,
+      "--cluster-id=" + identity.clusterId(),
       "--initial-controllers",
-      voters,
+      identity.voters(),
       "--config",
       options.toString()
     };
     try {
       Object exit = Class.forName(TOOL)
           .getMethod("execute", String[].class, PrintStream.class)
-          .invoke(null, words, System.out);
+          .invoke(null, arguments, System.out);
       if (!exit.equals(0)) {
         throw new IOException("kafka-storage format failed with exit code " + exit);
       }

@@ -1,5 +1,8 @@
 /**
- * The programs that run in the pods of Kafka, in the JVM of its image: with Kafka's clients and
- * nothing of ours, written for Java 11.
+ * The code that runs in Kafka's pods, packaged as {@code node.jar}: the format guard
+ * ({@link io.github.kafkak3s.node.EmptyDisk}), the readiness agent
+ * ({@link io.github.kafkak3s.node.ReadinessAgent}) and certificate reloading
+ * ({@link io.github.kafkak3s.node.MountedCertificate}). It targets Java 11 and depends only on
+ * libraries in the Kafka image.
  */
 package io.github.kafkak3s.node;

@@ -1,0 +1,61 @@
+package io.github.kafkak3s.node;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+
+import io.github.kafkak3s.node.RejoinCheck.Outcome;
+import java.util.List;
+import org.apache.kafka.common.message.DescribeQuorumResponseData.PartitionData;
+import org.apache.kafka.common.message.DescribeQuorumResponseData.ReplicaState;
+import org.junit.jupiter.api.Test;
+
+/** In each quorum, voter 0 has lost its disk and voter 1 is the leader. */
+class RejoinCheckTest {
+  private static final PartitionData FIRST = quorum(90, 100, 100, 100, 100);
+
+  @Test
+  void isSafeOnceEveryOtherVoterHasFetchedNewRecord() {
+    assertEquals(
+        Outcome.SAFE, RejoinCheck.of(0, FIRST, quorum(90, 102, 101, 102, 101)).outcome());
+  }
+
+  @Test
+  void waitsUntilLeaderAppendsRecord() {
+    assertEquals(Outcome.NO_NEW_RECORD, RejoinCheck.of(0, FIRST, FIRST).outcome());
+  }
+
+  @Test
+  void waitsForLaggingVoterEvenIfMajorityHasCaughtUp() {
+    RejoinCheck check = RejoinCheck.of(0, FIRST, quorum(90, 101, 101, 101, 100));
+    assertEquals(Outcome.VOTERS_BEHIND, check.outcome());
+    assertEquals("each other voter has all metadata (not yet node 4)", check.awaited());
+  }
+
+  @Test
+  void waitsWhileOldProcessWithSameIdStillFetches() {
+    assertEquals(
+        Outcome.OLD_PROCESS_RUNNING,
+        RejoinCheck.of(0, FIRST, quorum(101, 101, 101, 101, 101)).outcome());
+  }
+
+  @Test
+  void waitsIfLeaderIsMissingFromVoters() {
+    PartitionData first = quorum(90, 100, 100).setLeaderId(7);
+    assertEquals(
+        Outcome.VOTERS_BEHIND, RejoinCheck.of(0, first, quorum(90, 101, 101)).outcome());
+  }
+
+  @Test
+  void waitsIfNoControllerIsReachable() {
+    assertEquals(Outcome.NO_LEADER, new RunningQuorum(null).check(List.of()).outcome());
+  }
+
+  private static PartitionData quorum(long... endOffsets) {
+    PartitionData quorum = new PartitionData().setLeaderId(1);
+    for (int id = 0; id < endOffsets.length; id++) {
+      quorum
+          .currentVoters()
+          .add(new ReplicaState().setReplicaId(id).setLogEndOffset(endOffsets[id]));
+    }
+    return quorum;
+  }
+}

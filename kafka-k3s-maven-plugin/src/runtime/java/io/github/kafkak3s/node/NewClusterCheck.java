@@ -1,0 +1,47 @@
+package io.github.kafkak3s.node;
+
+import io.github.kafkak3s.node.Answer.Disk;
+import java.util.Map;
+
+/** Whether controllers with empty disks may form a new cluster. Only {@link #SAFE} allows it. */
+enum NewClusterCheck {
+  /** All disks were empty at the same moment. */
+  SAFE,
+
+  /** A controller is running or unreachable, so it may hold the cluster's metadata. */
+  CONTROLLER_MAY_HAVE_METADATA,
+
+  /** A disk holds records that a new cluster would abandon. */
+  RECORDS_EXIST,
+
+  /** kafka.yaml has {@code bootstrap: false}. */
+  BOOTSTRAP_DISABLED,
+
+  /** Another round of handshakes is needed, because a controller has only just started. */
+  UNCONFIRMED;
+
+  /**
+   * Decides from two consecutive rounds of handshakes. If the same processes report unformatted
+   * disks in both rounds, all disks were unformatted at one moment between the rounds.
+   *
+   * @param own the state of this controller's disks
+   * @param previous the earlier answers of the other controllers, by pod name
+   * @param current the later answers
+   */
+  static NewClusterCheck of(
+      Disk own, boolean mayBootstrap, Map<String, Answer> previous, Map<String, Answer> current) {
+    if (!current.values().stream().allMatch(Answer::isUnformatted)) {
+      return CONTROLLER_MAY_HAVE_METADATA;
+    }
+    if (own == Disk.LOST
+        || current.values().stream().anyMatch(answer -> answer.disk() == Disk.LOST)) {
+      return RECORDS_EXIST;
+    }
+    if (!mayBootstrap) {
+      return BOOTSTRAP_DISABLED;
+    }
+    boolean isConfirmed = current.entrySet().stream()
+        .allMatch(pod -> pod.getValue().isFromSameProcess(previous.get(pod.getKey())));
+    return isConfirmed ? SAFE : UNCONFIRMED;
+  }
+}
