@@ -9,10 +9,12 @@ import java.nio.file.Path;
 import java.time.Duration;
 
 /**
- * Tries one input after the other, says how far it has come, and keeps the input that failed: its
- * bytes, and the files that they make. Ends the fuzzing where one input takes too long, counted in
- * processor time, so that a busy machine makes no difference. Time in which classes were still
- * loaded does not count: the fuzzer rewrites each of them when it comes.
+ * Runs fuzz inputs, prints progress, and saves a failing input as raw bytes and as the files
+ * generated from them.
+ *
+ * <p>Aborts fuzzing if a single input exceeds the timeout. The timeout is measured in CPU time, so
+ * machine load does not affect it. It restarts whenever a class is loaded, because the fuzzer
+ * instruments each class on load.
  */
 public final class FuzzRun {
   private static final Duration DEFAULT_TIMEOUT = Duration.ofSeconds(5);
@@ -31,30 +33,31 @@ public final class FuzzRun {
   private long tried;
   private volatile byte[] now = new byte[0];
 
-  /** What is tried. */
+  /** The code under test. */
   @FunctionalInterface
   public interface Step {
-    /** Tries an input. */
+    /** Runs the code under test with one input. */
     void accept(byte[] input) throws IOException;
   }
 
-  /** What an input is to people. */
+  /** Converts a fuzz input to human-readable files. */
   @FunctionalInterface
   public interface FilesOfInput {
-    /** Writes it into a directory. */
+    /** Writes the files generated from the input to a directory. */
     void write(byte[] input, Path directory) throws IOException;
   }
 
   /**
-   * Begins to watch the calling thread.
+   * Starts a watchdog for the calling thread, with the default timeout.
    *
-   * @param name what is fuzzed; the directory below {@code target/fuzz} for what fails
+   * @param name the name of the fuzz target; failing inputs are saved in {@code
+   * target/fuzz/<name>-failed}
    */
   public FuzzRun(String name, Step trial, FilesOfInput files) {
     this(name, DEFAULT_TIMEOUT, trial, files);
   }
 
-  /** Begins with another limit for the processor time of one input. */
+  /** Starts a watchdog for the calling thread, with a custom CPU time limit per input. */
   public FuzzRun(String name, Duration timeout, Step trial, FilesOfInput files) {
     this.name = name;
     this.timeout = timeout;
@@ -65,7 +68,7 @@ public final class FuzzRun {
     watch.start();
   }
 
-  /** Tries an input; what it throws is thrown, after the input was kept. */
+  /** Runs one input. If it throws, saves the input and rethrows. */
   public void of(byte[] input) throws IOException {
     now = input;
     long before = threads.getCurrentThreadCpuTime();
@@ -82,7 +85,7 @@ public final class FuzzRun {
     }
   }
 
-  /** Says how many inputs were tried. */
+  /** Prints the final input count and timings. */
   public void end() {
     progress();
   }
@@ -92,8 +95,8 @@ public final class FuzzRun {
     System.err.println(name + ": " + inputs + " inputs in " + seconds + " s, "
         + inputs / seconds + " a second, "
         + Duration.ofNanos(threads.getThreadCpuTime(worker.getId())).toSeconds()
-        + " s of processor time, " + Duration.ofNanos(tried).toSeconds()
-        + " s of it in the tries; the heap holds at most "
+        + " s of CPU time, " + Duration.ofNanos(tried).toSeconds()
+        + " s of it in the code under test; maximum heap "
         + (Runtime.getRuntime().maxMemory() >> 20) + " MiB");
   }
 

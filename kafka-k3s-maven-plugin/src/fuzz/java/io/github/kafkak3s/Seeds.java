@@ -5,14 +5,15 @@ import java.util.stream.Stream;
 import org.junit.jupiter.params.provider.Arguments;
 
 /**
- * What the fuzzer begins with: from nothing it would try short inputs, of few changes, for long.
+ * The seed corpus for the fuzzers. Without seeds, a fuzzer spends a long time on short inputs that
+ * cause few mutations.
  */
 public final class Seeds {
   private static final int INPUTS = 100;
 
   private Seeds() {}
 
-  /** Returns bytes for as many choices as a large input makes. */
+  /** Returns random byte arrays that are long enough to drive many mutations. */
   public static Stream<Arguments> bytes() {
     Random random = new Random(1);
     return Stream.generate(() -> {

@@ -20,8 +20,8 @@ import java.util.stream.Stream;
 import org.apache.maven.plugin.logging.SystemStreamLog;
 
 /**
- * Whatever manifests hold, the kafka.yaml that is made of them is YAML, and nothing in it is
- * hidden.
+ * Checks that importing arbitrary manifests produces a kafka.yaml that is valid YAML and has no
+ * control characters.
  */
 final class AnyImport {
   private final AnyLint manifests = new AnyLint();
@@ -30,9 +30,9 @@ final class AnyImport {
   private final Path parent;
 
   /**
-   * Begins with the project's own cases.
+   * Loads the project's test cases as the corpus.
    *
-   * @param parent a directory that holds nothing
+   * @param parent an empty working directory
    */
   AnyImport(Path parent) throws IOException {
     this.parent = parent;
@@ -42,7 +42,7 @@ final class AnyImport {
     mutator = new TextMutator(strimzi, OddValues.WORDS);
   }
 
-  /** Imports what bytes make. */
+  /** Imports the manifests generated from a fuzz input and checks the result. */
   void follow(byte[] bytes) throws IOException {
     Path input = parent.resolve("manifests");
     write(bytes, input);
@@ -54,7 +54,9 @@ final class AnyImport {
     }
   }
 
-  /** Writes the manifests that bytes make: one half of them for Strimzi. */
+  /**
+   * Writes the manifests generated from a fuzz input. Half of all inputs produce Strimzi resources.
+   */
   void write(byte[] bytes, Path directory) throws IOException {
     Choices choices = new Choices(bytes);
     if (choices.below(2) == 0) {

@@ -23,8 +23,9 @@ import java.util.Optional;
 import java.util.stream.Stream;
 
 /**
- * The pods of manifests that choices make, prepared as {@code rehearse} and {@code start} do, and
- * not started: what cannot be run here is said, and nothing is written outside of the directory.
+ * Prepares the pods of mutated manifests as {@code rehearse} and {@code start} do, without starting
+ * them. Checks that unsupported pods produce an error message and that nothing is written outside
+ * the working directory.
  */
 final class AnyPods {
   private static final int MOST_PODS = 12;
@@ -34,9 +35,9 @@ final class AnyPods {
   private final Path parent;
 
   /**
-   * Begins with the manifests of the project's cases.
+   * Loads the manifests of the project's test cases as the corpus.
    *
-   * @param parent a directory that holds nothing
+   * @param parent an empty working directory
    */
   AnyPods(Path parent) throws IOException {
     this.parent = parent;
@@ -58,7 +59,7 @@ final class AnyPods {
       }
     }
     delete(manifests);
-    assertEquals(List.of(), names(), "nothing is left, and nothing is beside the directory");
+    assertEquals(List.of(), names(), "no files are left outside the working directory");
   }
 
   private void prepare(ManifestModel bundle, KafkaCluster cluster, int choice) throws IOException {
@@ -79,7 +80,7 @@ final class AnyPods {
     delete(directory);
   }
 
-  /** Writes the files that bytes make. */
+  /** Writes the files generated from a fuzz input. */
   void write(byte[] bytes, Path directory) throws IOException {
     AnyLint.write(inputs.of(bytes), directory);
   }

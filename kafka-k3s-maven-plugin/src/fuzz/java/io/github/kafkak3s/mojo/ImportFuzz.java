@@ -16,7 +16,7 @@ class ImportFuzz {
   @BeforeAll
   static void begin() throws IOException {
     AnyImport imports = new AnyImport(Files.createTempDirectory("kafka-k3s-fuzz"));
-    // One input has several clusters, and each is compiled once for each of its values.
+    // An input can have several clusters, and each cluster is compiled once per imported value.
     run = new FuzzRun("imports", Duration.ofSeconds(30), imports::follow, imports::write);
   }
 

@@ -7,7 +7,7 @@ import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.params.provider.MethodSource;
 
-/** Fuzzes the whole lint with kafka.yaml files of the golden bundles. */
+/** Fuzzes {@code lint} with mutated kafka.yaml files from the golden bundles. */
 class KafkaFileFuzz {
   private static FuzzRun run;
 

@@ -7,7 +7,7 @@ import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.params.provider.MethodSource;
 
-/** Fuzzes the whole lint with manifests of the project's cases. */
+/** Fuzzes {@code lint} with mutated manifests from the project's test cases. */
 class ManifestsFuzz {
   private static FuzzRun run;
 

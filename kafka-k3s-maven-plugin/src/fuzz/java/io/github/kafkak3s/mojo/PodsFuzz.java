@@ -8,7 +8,7 @@ import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.params.provider.MethodSource;
 
-/** Fuzzes what rehearse and start write for the pods of a bundle. */
+/** Fuzzes the preparation of local pods for {@code rehearse} and {@code start}. */
 class PodsFuzz {
   private static FuzzRun run;
 

@@ -21,15 +21,20 @@ import org.apache.kafka.common.protocol.ByteBufferAccessor;
 import org.apache.kafka.common.protocol.Errors;
 import org.apache.kafka.common.protocol.ObjectSerializationCache;
 
-/** Where clients on this machine find each broker, and the responses that say so. */
+/** Maps brokers to local ports and rewrites the broker addresses in Kafka responses. */
 final class BrokerAddresses {
-  /** A host name would also be looked up as an IPv6 address, which nobody listens on. */
+  /**
+   * An IP address, because {@code localhost} could also resolve to IPv6, which the proxy does not
+   * listen on.
+   */
   static final String HOST = "127.0.0.1";
 
   /**
-   * The last version of Fetch whose response does not name the new leader's address (KIP-951), so
-   * that records pass unread. Produce must keep its version: from 12 on it adds partitions to
-   * transactions, and clients rely on that by the feature {@code transaction.version} (KIP-890).
+   * The last Fetch version whose response omits the new leader's address (KIP-951). Capping Fetch
+   * at this version lets the proxy pass records through without parsing them.
+   *
+   * <p>Produce cannot be capped: from version 12 it adds partitions to transactions, and clients
+   * rely on this based on the {@code transaction.version} feature (KIP-890).
    */
   private static final short LAST_FETCH = 15;
 
@@ -44,23 +49,23 @@ final class BrokerAddresses {
 
   private final Map<Integer, Integer> ports = new HashMap<>();
 
-  /** Sets the port of a broker; before any response is changed. */
+  /** Registers the local port of a broker. Must be called before any response is rewritten. */
   void put(int nodeId, int port) {
     ports.put(nodeId, port);
   }
 
-  /** Returns whether responses to a request have addresses, or lead to such responses. */
+  /** Returns whether responses for an API key must be rewritten. */
   static boolean areIn(short apiKey) {
     return CHANGED.contains(apiKey);
   }
 
-  /** Returns a response with the addresses of this machine. */
+  /** Returns a copy of the response with broker addresses replaced by local addresses. */
   byte[] replaceIn(byte[] response, short apiKey, short requested) {
     ApiKeys key = ApiKeys.forId(apiKey);
     short version = requested;
     if (key == ApiKeys.API_VERSIONS
         && ByteBuffer.wrap(response).getShort(Integer.BYTES) == Errors.UNSUPPORTED_VERSION.code()) {
-      version = 0; // A broker that does not know the version answers with the first one.
+      version = 0; // Brokers answer an unsupported version with a v0 response.
     }
     ByteBufferAccessor in = new ByteBufferAccessor(ByteBuffer.wrap(response));
     short headerVersion = key.responseHeaderVersion(version);

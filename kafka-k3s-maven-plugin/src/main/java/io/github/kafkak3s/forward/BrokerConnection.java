@@ -14,12 +14,13 @@ import javax.net.ssl.SSLSocket;
 import org.apache.kafka.clients.admin.AdminClientConfig;
 import org.apache.kafka.common.security.ssl.DefaultSslEngineFactory;
 
-/** Connects to brokers through forwarded ports; with TLS where they have it. */
+/** Connects to brokers through forwarded ports, using TLS if it is configured. */
 record BrokerConnection(Optional<SSLContext> tls) {
   /**
-   * Makes one.
+   * Creates a connection factory from client settings.
    *
-   * @param file has the {@code ssl.} options of a client; none for brokers without TLS
+   * @param file a properties file with the client's {@code ssl.} settings; empty if the brokers do
+   * not use TLS
    */
   static BrokerConnection of(Path file) throws IOException {
     Properties options = new Properties();
@@ -29,7 +30,7 @@ record BrokerConnection(Optional<SSLContext> tls) {
     if (options.isEmpty()) {
       return new BrokerConnection(Optional.empty());
     }
-    options.put("bootstrap.servers", "localhost:9092"); // Required, and never used.
+    options.put("bootstrap.servers", "localhost:9092"); // Required but unused.
     try (DefaultSslEngineFactory factory = new DefaultSslEngineFactory()) {
       factory.configure(new AdminClientConfig(options).values());
       return new BrokerConnection(Optional.of(factory.sslContext()));
@@ -37,9 +38,9 @@ record BrokerConnection(Optional<SSLContext> tls) {
   }
 
   /**
-   * Connects to a port of this machine.
+   * Connects to a local port.
    *
-   * @param host the host name that the broker's certificate must have
+   * @param host the host name to verify against the broker's certificate
    */
   Socket open(int port, String host) throws IOException {
     Socket plain = new Socket(InetAddress.getLoopbackAddress(), port);

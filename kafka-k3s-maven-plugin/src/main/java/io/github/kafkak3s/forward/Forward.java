@@ -8,24 +8,24 @@ import java.util.List;
 import java.util.concurrent.CompletableFuture;
 
 /**
- * Forwards a port of this machine to each broker of a cluster. A client that only had the bootstrap
- * Service forwarded would be sent on to names that this machine cannot resolve, so the answers that
- * name brokers are changed on the way ({@link BrokerAddresses}).
+ * A proxy that forwards one local port to each broker of a cluster. Forwarding only the bootstrap
+ * Service is not enough, because brokers advertise names that do not resolve locally. The proxy
+ * therefore rewrites broker addresses in responses ({@link BrokerAddresses}).
  *
- * <p>Ends with its standard input, and takes {@code kubectl} with it.
+ * <p>The proxy stops {@code kubectl} and exits when its standard input is closed.
  */
 public final class Forward {
-  /** What it prints when a broker can be reached. */
+  /** The line that the proxy prints once at least one broker is reachable. */
   public static final String READY = "ready";
 
   private Forward() {}
 
   /**
-   * Forwards until the standard input ends.
+   * Runs the proxy until standard input is closed.
    *
-   * @param args a file with the {@code ssl.} options of a client, empty where the brokers have no
-   *     TLS; the first port here; {@code <node id>,<pod>,<host>,<port>} for each broker;
-   *     {@code --}; {@code kubectl} with the options that choose the cluster
+   * @param args in order: a file with the client's {@code ssl.} settings (empty without TLS); the
+   * first local port; {@code <node id>,<pod>,<host>,<port>} for each broker; {@code --}; the {@code
+   * kubectl} command with the options that select the cluster
    */
   public static void main(String[] args) throws IOException {
     List<String> all = Arrays.asList(args);
@@ -42,7 +42,7 @@ public final class Forward {
       brokers.add(new ForwardedBroker(port, forward, broker[2], connection, addresses));
       port++;
     }
-    // Only now: an answer of the first one names all of them.
+    // Listen only after all ports are registered, because any response can list all brokers.
     for (ForwardedBroker broker : brokers) {
       if (!broker.open()) {
         end(brokers, 1);
@@ -55,7 +55,7 @@ public final class Forward {
       System.out.println(READY);
     });
     while (System.in.read() >= 0) {
-      // The parent says nothing.
+      // Wait for end of input; the parent process sends no data.
     }
     end(brokers, 0);
   }

@@ -14,9 +14,9 @@ import java.util.NavigableMap;
 import java.util.concurrent.ConcurrentSkipListMap;
 
 /**
- * A port of this machine that leads to one broker.
+ * A local port that is proxied to one broker.
  *
- * @param host the host name that the broker's certificate must have
+ * @param host the host name to verify against the broker's certificate
  */
 record ForwardedBroker(
     int port,
@@ -26,18 +26,21 @@ record ForwardedBroker(
     BrokerAddresses addresses) {
   private static final int BUFFER = 64 * 1024;
 
-  /** After so many later requests, one has no response to wait for: records with acks=0. */
+  /**
+   * A pending request is dropped after this many later requests, because Produce requests with
+   * acks=0 never get a response.
+   */
   private static final int MAX_OPEN = 100_000;
 
-  /** A request whose response is changed. */
+  /** A pending request whose response must be rewritten. */
   private record Request(short key, short version) {}
 
-  /** What one end sends to the other. */
+  /** Copies one message in one direction of a connection. */
   private interface Direction {
     void pass(DataInputStream from, DataOutputStream to) throws IOException;
   }
 
-  /** Accepts connections from now on; returns whether the port was free. */
+  /** Starts accepting connections. Returns false if the port is already in use. */
   boolean open() throws IOException {
     ServerSocket server;
     try {
@@ -67,7 +70,10 @@ record ForwardedBroker(
     thread.start();
   }
 
-  /** Closes the connection where the broker is gone: every client tries again. */
+  /**
+   * Proxies a client connection. Closes it if the broker is unreachable, so that the client
+   * retries.
+   */
   private void connect(Socket client) {
     try {
       Socket broker = connection.open(forward.port(), host);
@@ -94,14 +100,14 @@ record ForwardedBroker(
         }
       }
     } catch (IOException e) {
-      // One end has closed the connection.
+      // The client or the broker closed the connection.
     } finally {
       close(from);
       close(to);
     }
   }
 
-  /** A request begins with its size, key, version and the number that its response has too. */
+  /** Forwards one request. A request starts with its size, API key, version and correlation id. */
   private static void passRequest(
       DataInputStream from, DataOutputStream to, NavigableMap<Integer, Request> open)
       throws IOException {
@@ -150,7 +156,7 @@ record ForwardedBroker(
     try {
       socket.close();
     } catch (IOException e) {
-      // It is of no more use.
+      // The socket is no longer needed.
     }
   }
 }

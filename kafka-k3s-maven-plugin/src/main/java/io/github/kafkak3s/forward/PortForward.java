@@ -10,14 +10,18 @@ import java.util.concurrent.CountDownLatch;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
-/** {@code kubectl port-forward} to one pod, again and again: it ends with the pod. */
+/**
+ * Runs {@code kubectl port-forward} for one pod and restarts it whenever it exits, for example
+ * after the pod is replaced.
+ */
 final class PortForward {
   private static final Pattern FORWARDS =
       Pattern.compile("Forwarding from 127\\.0\\.0\\.1:([0-9]+) .*");
 
   /**
-   * What it says when the pod was replaced; older releases go on without any use. An error in
-   * copying is of one connection, whose client has left before the response.
+   * Matches kubectl's output after the pod was replaced; older kubectl versions then keep running
+   * without forwarding. "error copying from" is excluded because it only means that one client
+   * disconnected early.
    */
   private static final Pattern FAILED =
       Pattern.compile("(?i)(?!.*error copying from).*(\\berror\\b|lost connection).*");
@@ -46,7 +50,7 @@ final class PortForward {
     thread.start();
   }
 
-  /** Returns the port of this machine that leads to the pod now. */
+  /** Returns the local port that kubectl currently forwards to the pod. */
   int port() throws IOException {
     if (port == 0) {
       throw new IOException(said.isEmpty() ? "kubectl port-forward is starting" : said);
@@ -54,7 +58,7 @@ final class PortForward {
     return port;
   }
 
-  /** Waits until it has worked or failed once, and returns whether it works. */
+  /** Waits for the first attempt to succeed or fail, and returns whether the port is forwarded. */
   boolean isReached() {
     try {
       first.await();
@@ -71,7 +75,7 @@ final class PortForward {
     }
   }
 
-  /** Tells once why the broker cannot be reached. */
+  /** Prints why the broker is unreachable, unless the previous message was identical. */
   void report(IOException failure) {
     say(String.valueOf(failure.getMessage()));
   }

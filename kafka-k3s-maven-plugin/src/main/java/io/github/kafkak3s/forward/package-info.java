@@ -1,5 +1,5 @@
 /**
- * The program that makes the brokers of a cluster reachable on this machine, through {@code kubectl
- * port-forward}. It runs beside Kafka's clients, in a JVM of its own.
+ * A proxy that makes the brokers of a cluster reachable locally through {@code kubectl
+ * port-forward}. It runs in a separate JVM with the Kafka client library on the classpath.
  */
 package io.github.kafkak3s.forward;

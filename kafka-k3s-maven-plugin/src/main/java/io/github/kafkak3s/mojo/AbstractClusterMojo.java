@@ -6,27 +6,28 @@ import org.apache.maven.plugin.MojoExecutionException;
 import org.apache.maven.plugin.MojoFailureException;
 import org.apache.maven.plugins.annotations.Parameter;
 
-/** The parameters of the goals that compile kafka.yaml. */
+/** Base class with the parameters of the goals that compile kafka.yaml. */
 abstract class AbstractClusterMojo extends AbstractGoalMojo {
   /**
-   * The file that describes the cluster, relative to the project. Default: {@code kafka.yaml}; a
-   * project without one is skipped, but a file that is named here must exist.
+   * The file that describes the cluster, relative to the project. Default: {@code kafka.yaml}. A
+   * project without the default file is skipped, but a file that is set explicitly must exist.
    */
   @Parameter(property = "kafka-k3s.file")
   File file;
 
   /**
-   * The only environment of kafka.yaml to use. Default: all of them; {@code start} and {@code run}
-   * must be given one where there are several.
+   * The environment of kafka.yaml to use. Default: all environments. Required for {@code start} and
+   * {@code run} if kafka.yaml has several environments.
    */
   @Parameter(property = "kafka-k3s.environment")
   String environment;
 
   /**
-   * Works on each kafka.yaml that this goal is called for, with the parameters of its module.
+   * Runs an action for each kafka.yaml that this goal applies to, using the parameters of its
+   * module.
    *
-   * @param isSkipped whether the goal's own flag is set
-   * @param outputDirectory the parameter; null for the default
+   * @param isSkipped whether the goal's own skip flag is set
+   * @param outputDirectory the {@code outputDirectory} parameter, or null for the default
    */
   final void forEachKafkaYaml(
       String goal, boolean isSkipped, File outputDirectory, Work<CompileStep> work)
@@ -42,8 +43,9 @@ abstract class AbstractClusterMojo extends AbstractGoalMojo {
   }
 
   /**
-   * Returns whether another module keeps the manifests of a kafka.yaml, and says so: where a parent
-   * names the file for the tests of all modules, only the module that it lies in has manifests.
+   * Returns whether the kafka.yaml belongs to another module, and logs a message if so. If a parent
+   * POM configures one file for the tests of all modules, only the module that contains the file
+   * has manifests.
    */
   final boolean isOfAnother(CompileStep step) {
     Optional<String> owner = step.owner();
@@ -55,9 +57,9 @@ abstract class AbstractClusterMojo extends AbstractGoalMojo {
   }
 
   /**
-   * Returns the first step for a module.
+   * Creates the compile step for a module.
    *
-   * @param outputDirectory the parameter; null for the default
+   * @param outputDirectory the {@code outputDirectory} parameter, or null for the default
    */
   final CompileStep step(BuildModule module, File outputDirectory) {
     return new CompileStep(module, file, outputDirectory, environment);

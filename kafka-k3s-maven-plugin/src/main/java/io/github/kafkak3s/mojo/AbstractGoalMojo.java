@@ -15,7 +15,7 @@ import org.apache.maven.plugin.PluginContainerException;
 import org.apache.maven.plugins.annotations.Parameter;
 import org.apache.maven.project.MavenProject;
 
-/** What every goal has: the build that it runs in, and the flag that skips them all. */
+/** Base class of all goals. Provides access to the Maven build and the global skip flag. */
 abstract class AbstractGoalMojo extends AbstractMojo {
   @Parameter(defaultValue = "${session}", readonly = true, required = true)
   private MavenSession session;
@@ -29,23 +29,22 @@ abstract class AbstractGoalMojo extends AbstractMojo {
   @Inject
   private MavenPluginManager plugins;
 
-  /** Whether this goal is one of several that a call stands for. */
+  /** Whether this instance was configured for one module by another instance of the goal. */
   private boolean isSetUp;
 
   /** Skips every goal of this plugin. */
   @Parameter(property = "kafka-k3s.skip", defaultValue = "false")
   private boolean skip;
 
-  /** What a goal does with a module, a kafka.yaml or a lint. */
+  /** An action that a goal performs on a module, a kafka.yaml or a lint task. */
   interface Work<T> {
     void on(T subject) throws MojoExecutionException, MojoFailureException;
   }
 
   /**
-   * Tells whether this goal is to do nothing, and logs which flag is the reason.
+   * Returns whether this goal is skipped, and logs the responsible flag if so.
    *
-   * @param group what {@code kafka-k3s.<group>.skip} skips: the goal, or several that belong
-   *     together
+   * @param group the goal or group of goals that {@code kafka-k3s.<group>.skip} applies to
    * @param isGroupSkipped the value of that flag
    */
   final boolean isSkipped(String goal, String group, boolean isGroupSkipped) {
@@ -56,15 +55,14 @@ abstract class AbstractGoalMojo extends AbstractMojo {
     return skip || isGroupSkipped;
   }
 
-  /** Returns the module that this goal is called for. */
+  /** Returns the module that this goal runs in. */
   final BuildModule module() {
     return new BuildModule(getLog(), session, project, execution);
   }
 
   /**
-   * Works on each module that this goal is called for, and on each kafka.yaml that the POM of a
-   * module names, with the parameters that they have there. Fails at the end with all that has
-   * failed.
+   * Runs an action for each selected module and each kafka.yaml configured in its POM, using the
+   * parameters from that POM. Failures are collected and thrown together at the end.
    */
   final void forEachModule(Work<BuildModule> work)
       throws MojoExecutionException, MojoFailureException {
@@ -87,7 +85,7 @@ abstract class AbstractGoalMojo extends AbstractMojo {
     }
   }
 
-  /** Executes this goal for one module, with the parameters that it has there. */
+  /** Executes this goal for one module, using the parameters from that module's POM. */
   final void execute(ModuleCall call) throws MojoExecutionException, MojoFailureException {
     MavenProject other = call.project();
     MojoExecution its =

@@ -6,11 +6,11 @@ import java.nio.file.Path;
 import java.util.Optional;
 import org.apache.maven.plugins.annotations.Parameter;
 
-/** The parameters of the goals that check kafka.yaml or other manifests. */
+/** Base class with the parameters of the goals that check kafka.yaml or other manifests. */
 abstract class AbstractLintMojo extends AbstractClusterMojo {
   /**
-   * A directory of manifests, or one file, to use instead of kafka.yaml. Each directory below it is
-   * a bundle of its own.
+   * A manifest file or a directory of manifests to use instead of kafka.yaml. Each subdirectory is
+   * treated as a separate bundle.
    */
   @Parameter(property = "kafka-k3s.manifests")
   File manifests;
@@ -20,31 +20,30 @@ abstract class AbstractLintMojo extends AbstractClusterMojo {
   File outputDirectory;
 
   /**
-   * The nodes of the Kubernetes cluster, {@code servers=1,agents=2}; overrides
-   * {@code spec.target.nodes} of kafka.yaml. Rules that depend on the nodes are skipped if they are
-   * unknown.
+   * The Kubernetes nodes of the target cluster, for example {@code servers=1,agents=2}. Overrides
+   * {@code spec.target.nodes} in kafka.yaml. Rules that depend on the nodes are skipped if the
+   * nodes are unknown.
    */
   @Parameter(property = "kafka-k3s.nodes")
   String nodes;
 
   /**
-   * The lowest severity of a lint finding that fails the build, in {@code rehearse} before anything
-   * is started: {@code error}, {@code warning}, {@code info} or {@code never}; overrides
-   * {@code spec.lint.failOn} of kafka.yaml. Default: {@code error}.
+   * The lowest severity of a lint finding that fails the build: {@code error}, {@code warning},
+   * {@code info} or {@code never}. {@code rehearse} checks this before it starts any broker.
+   * Overrides {@code spec.lint.failOn} in kafka.yaml. Default: {@code error}.
    */
   @Parameter(property = "kafka-k3s.failOn")
   String failOn;
 
   /**
-   * A file of known findings, to be fixed later, that do not fail the build, relative to the
-   * project.
+   * The baseline file, relative to the project. It lists known findings that do not fail the build.
    */
   @Parameter(property = "kafka-k3s.baseline")
   File baseline;
 
   /**
-   * Returns the baseline of a module; where it has none, that of the root, which earlier versions
-   * wrote for all modules.
+   * Returns the module's baseline file. Falls back to the root project's baseline, which earlier
+   * plugin versions wrote for all modules.
    */
   final Optional<Path> baseline(BuildModule module) {
     if (baseline == null) {

@@ -22,7 +22,7 @@ import org.apache.maven.plugin.logging.Log;
 import org.apache.maven.plugins.annotations.Parameter;
 import org.eclipse.aether.RepositorySystem;
 
-/** What the goals share that start the cluster of kafka.yaml for clients on this machine. */
+/** Base class of the goals that start the kafka.yaml cluster locally for clients. */
 abstract class AbstractLocalMojo extends AbstractClusterMojo {
   private static final String MANIFESTS = "kafka-k3s.manifests";
   private static final Pattern PORTS =
@@ -32,23 +32,23 @@ abstract class AbstractLocalMojo extends AbstractClusterMojo {
   private RepositorySystem repositorySystem;
 
   /**
-   * The heap of every broker and controller, {@code 256m}. Default: a small profile, with which
-   * each takes about 160 MB of memory.
+   * The heap size of each broker and controller, for example {@code 256m}. Default: a small profile
+   * that uses about 160 MB of memory per process.
    */
   @Parameter(property = "kafka-k3s.local.heap")
   private String localHeap;
 
   /**
-   * {@code 1} starts one broker in place of all nodes, replication capped at 1: quicker and
-   * smaller, for tests that need no second broker. Default: all nodes.
+   * Set to {@code 1} to start a single broker instead of all Kafka nodes, with replication capped
+   * at 1. This starts faster and uses less memory. Default: all nodes.
    */
   @Parameter(property = "kafka-k3s.local.nodes")
   String localNodes;
 
   /**
-   * {@code 9092} gives brokers the same ports at every start, for tools and containers: 9092 for
-   * the first, 9093 for the next, and so on. {@code 172.17.0.1:9092} also says by which address or
-   * name of this machine clients find them. Default: free ports of 127.0.0.1.
+   * Gives the brokers fixed ports, for use by tools and containers. With {@code 9092}, the first
+   * broker uses 9092, the second 9093, and so on. {@code 172.17.0.1:9092} also sets the local
+   * address or host name that clients connect to. Default: free ports on 127.0.0.1.
    */
   @Parameter(property = "kafka-k3s.local.port")
   String localPort;
@@ -57,7 +57,7 @@ abstract class AbstractLocalMojo extends AbstractClusterMojo {
   @Parameter(property = "kafka-k3s.local.restart", defaultValue = "true")
   boolean localRestart;
 
-  /** The timeout for the start, until all brokers are ready, in seconds. */
+  /** The maximum time to wait for all brokers to become ready, in seconds. */
   @Parameter(property = "kafka-k3s.local.timeout", defaultValue = "120")
   private String localTimeout;
 
@@ -70,8 +70,8 @@ abstract class AbstractLocalMojo extends AbstractClusterMojo {
   }
 
   /**
-   * Rejects {@code kafka-k3s.manifests}, which these goals do not read; in a build, where it may be
-   * meant for {@code lint}, warns only.
+   * Rejects {@code kafka-k3s.manifests}, which these goals do not support. Only warns if the goal
+   * is bound to a phase, because the property may be intended for {@code lint}.
    */
   final void refuseManifests(BuildModule module) throws MojoFailureException {
     if (module.session().getUserProperties().containsKey(MANIFESTS)) {
@@ -85,10 +85,9 @@ abstract class AbstractLocalMojo extends AbstractClusterMojo {
   }
 
   /**
-   * Starts the only cluster that a kafka.yaml compiles to, and waits until all of its brokers
-   * serve.
+   * Starts the single cluster compiled from a kafka.yaml and waits until all brokers are ready.
    *
-   * @param directory where everything is written, inside of the plugin's build directory
+   * @param directory the working directory, relative to the plugin's build directory
    */
   final LocalBrokers start(CompileStep step, Compilation compilation, String directory)
       throws MojoExecutionException, MojoFailureException {
@@ -122,7 +121,7 @@ abstract class AbstractLocalMojo extends AbstractClusterMojo {
     } catch (LocalException e) {
       MojoFailureException failure = new MojoFailureException(
           "The brokers of " + cluster.name() + " cannot be started: " + e.getMessage());
-      // Maven would append the message of a cause, which ours contains.
+      // Not a cause: Maven would append its message, which this message already includes.
       failure.addSuppressed(e);
       throw failure;
     } catch (InterruptedException e) {
@@ -131,7 +130,7 @@ abstract class AbstractLocalMojo extends AbstractClusterMojo {
     }
   }
 
-  /** Says what is started, and how that differs from the manifests. */
+  /** Logs the cluster being started and how it differs from the manifests. */
   private void describe(RunnableCluster cluster, LocalCluster local, String version) {
     Log log = getLog();
     int size = local.pods().size();
@@ -147,7 +146,7 @@ abstract class AbstractLocalMojo extends AbstractClusterMojo {
     }
   }
 
-  /** Reads {@code kafka-k3s.local.port}; empty where it is null. */
+  /** Parses {@code kafka-k3s.local.port}. Returns empty if it is not set. */
   static Optional<FixedPorts> ports(String text) throws MojoFailureException {
     if (text == null) {
       return Optional.empty();

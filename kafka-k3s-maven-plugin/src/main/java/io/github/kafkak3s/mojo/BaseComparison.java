@@ -11,22 +11,22 @@ import java.util.Set;
 import org.apache.maven.plugin.MojoFailureException;
 
 /**
- * The manifests of a pull request against those of the branch that is deployed, by the rules of
- * {@code generate}: a reverted commit, a merge or an edit by hand never went through it.
+ * Compares the manifests of a pull request with the deployed branch, using the transition rules of
+ * {@code generate}. This catches reverts, merges and manual edits, which bypass {@code generate}.
  *
- * @param named the commit that the user has set; empty for what the build server says
+ * @param named the base commit set by the user; if empty, it is taken from the CI environment
  */
 record BaseComparison(CompileStep step, Optional<String> named, BaseCommit server) {
   /**
-   * Fails where running clusters cannot take the change, and where the commit that the user has
-   * named cannot be compared. A build server that compares nothing says so.
+   * Fails if the change would break a running cluster, or if an explicitly set base commit cannot
+   * be compared. Logs a warning in CI if no comparison is possible.
    */
   void compare(Compilation compilation) throws MojoFailureException {
     Optional<String> base = named.or(server::find);
     if (base.isEmpty()) {
       if (server.isOnServer()) {
         String problem =
-            "this build server does not name it. Set -Dkafka-k3s.base=origin/main, or the branch that is deployed; in builds of that branch itself, HEAD~1";
+            "the CI environment does not identify it. Set -Dkafka-k3s.base=origin/main, or the branch that is deployed; in builds of that branch itself, HEAD~1";
         step.log().warn(notCompared("the deployed commit", problem));
       }
       return;
@@ -53,7 +53,7 @@ record BaseComparison(CompileStep step, Optional<String> named, BaseCommit serve
   private void compare(Compilation compilation, String revision, ChangedFiles difference)
       throws MojoFailureException {
     Findings findings = new Findings();
-    // As Git names the files of another commit.
+    // Git's notation for a path in another commit.
     CommittedBundles deployed =
         step.committed().withFiles(revision + ":" + step.shownOutput(), difference.before());
     step.compare(deployed, compilation, Set.of(), findings);

@@ -11,12 +11,12 @@ import org.apache.maven.plugin.MojoFailureException;
 import org.apache.maven.project.MavenProject;
 
 /**
- * Keeps the brokers of one module from {@code start} to {@code stop}, and ends them with the module
- * where it fails in between, or with the build. They also exit with Maven's process; in an IDE or a
- * Maven daemon that process continues.
+ * Holds a module's local brokers between {@code start} and {@code stop}, and stops them if the
+ * module fails or the build ends first. The brokers also exit with the Maven process, but that
+ * process outlives the build in an IDE or a Maven daemon.
  *
- * @param context the plugin's context, which Maven keeps for each module
- * @param cluster what tells one of several clusters of the module from the first one
+ * @param context the plugin context, which Maven keeps per module
+ * @param cluster the name that distinguishes this cluster if the module has several
  */
 record BuildBrokers(Map<Object, Object> context, String cluster) {
   private static final String KEY = "kafka-k3s.local.brokers";
@@ -27,10 +27,10 @@ record BuildBrokers(Map<Object, Object> context, String cluster) {
   }
 
   /**
-   * Returns whether there are any.
+   * Returns whether the brokers are already running.
    *
-   * @param wanted what they are to be of, in words
-   * @throws MojoFailureException where those that run are of something else
+   * @param wanted a description of the requested cluster
+   * @throws MojoFailureException if the running brokers belong to a different cluster
    */
   boolean areRunning(String wanted) throws MojoFailureException {
     if (!context.containsKey(key())) {
@@ -45,9 +45,9 @@ record BuildBrokers(Map<Object, Object> context, String cluster) {
   }
 
   /**
-   * Keeps brokers.
+   * Registers running brokers so that they can be stopped later.
    *
-   * @param subject what they are of, in words
+   * @param subject a description of their cluster
    */
   void keep(AutoCloseable brokers, String subject, BuildModule module) {
     context.put(SUBJECT + key(), subject);
@@ -59,13 +59,13 @@ record BuildBrokers(Map<Object, Object> context, String cluster) {
     }
   }
 
-  /** Ends those of all clusters of the module; returns whether there were any. */
+  /** Stops the brokers of all clusters in the module. Returns whether any were running. */
   static boolean stop(Map<Object, Object> context) {
     List<Object> keys = context.keySet().stream()
         .filter(key -> key instanceof String name && name.startsWith(KEY))
         .toList();
     for (Object key : keys) {
-      // Another class loader of this plugin may have started them.
+      // The brokers may have been started from another class loader of this plugin.
       if (context.remove(key) instanceof AutoCloseable brokers) {
         try {
           brokers.close();

@@ -17,7 +17,7 @@ import org.apache.maven.plugin.descriptor.PluginDescriptor;
 import org.apache.maven.plugin.logging.Log;
 import org.apache.maven.project.MavenProject;
 
-/** A module of the build that a goal works on; without a project, the directory of the call. */
+/** The Maven module that a goal runs in. Without a POM, represents the working directory. */
 record BuildModule(Log log, MavenSession session, MavenProject project, MojoExecution execution) {
   private static final String PROPERTIES = "kafka-k3s.";
   private static final Pattern GOAL = Pattern.compile("mvn kafka-k3s:([a-z-]+)");
@@ -28,12 +28,12 @@ record BuildModule(Log log, MavenSession session, MavenProject project, MojoExec
     return new BuildModule(log, session, other, execution);
   }
 
-  /** Tells whether the goal was called on the command line, and is not bound to a phase. */
+  /** Returns whether the goal was invoked on the command line rather than bound to a phase. */
   boolean isCalled() {
     return execution.getSource() == MojoExecution.Source.CLI;
   }
 
-  /** Returns what the POM of this module says about this plugin. */
+  /** Returns this plugin's configuration in the module's POM. */
   PomConfiguration pom() {
     return new PomConfiguration(project, plugin().getPluginLookupKey());
   }
@@ -44,9 +44,9 @@ record BuildModule(Log log, MavenSession session, MavenProject project, MojoExec
         root, project.getBasedir() == null ? root : project.getBasedir().toPath());
   }
 
-  /** Returns where this plugin writes what a {@code clean} removes. */
+  /** Returns the plugin's build directory, normally {@code target/kafka-k3s}. */
   Path buildDirectory() {
-    // The stub that stands for an absent project has a directory that is no path.
+    // Without a POM, Maven supplies a stub project whose build directory is not a valid path.
     Path build = project.getFile() == null
         ? paths().root().resolve("target")
         : Path.of(project.getBuild().getDirectory());
@@ -54,28 +54,31 @@ record BuildModule(Log log, MavenSession session, MavenProject project, MojoExec
   }
 
   /**
-   * Returns where this execution writes: the build directory, or a directory of its own in it where
-   * the POM has the goal for several clusters.
+   * Returns the output directory of this execution: the plugin's build directory, or a subdirectory
+   * if the POM runs the goal for several clusters.
    */
   Path executionDirectory() {
     return buildDirectory().resolve(executionName());
   }
 
-  /** Returns what tells this execution from others of its goal; empty for the first one. */
+  /**
+   * Returns the name that distinguishes this execution from other executions of the goal. The name
+   * is empty for the first execution.
+   */
   String executionName() {
     return pom().directory(execution.getGoal(), execution.getExecutionId());
   }
 
   /**
-   * Returns where this module writes its reports into a directory that the user has named.
+   * Returns this module's report directory, given the directory that the user configured.
    *
    * @param name the name of the parameter
-   * @param hasManifests whether the goal was told to read certain manifests
+   * @param hasManifests whether the {@code manifests} parameter is set
    */
   Path reportDirectory(File named, String name, boolean hasManifests) {
     String called = session.getUserProperties().getProperty("kafka-k3s." + name);
     Path directory = named.toPath().toAbsolutePath().normalize();
-    // One that is named on the command line is relative to where Maven is called, not to modules.
+    // A path on the command line is relative to the execution root, not to each module.
     if (isCalled() && called != null && directory.equals(paths().base().resolve(called))) {
       directory = paths().root().resolve(called);
     }
@@ -83,12 +86,14 @@ record BuildModule(Log log, MavenSession session, MavenProject project, MojoExec
     return isOnly && isCalled() ? directory : directoryIn(directory.toFile());
   }
 
-  /** Returns the part of this module in a directory that several modules may have been given. */
+  /** Returns this module's location within a directory that several modules may share. */
   Path directoryIn(File named) {
     return ReportDirectory.of(session.getAllProjects(), project, named);
   }
 
-  /** Returns the parameter {@code secretsDirectory} of the goal {@code secrets}, or null. */
+  /**
+   * Returns the {@code secretsDirectory} parameter of the {@code secrets} goal, or null if unset.
+   */
   File directoryOfSecrets() {
     String property = "kafka-k3s.secretsDirectory";
     return pom()
@@ -99,7 +104,7 @@ record BuildModule(Log log, MavenSession session, MavenProject project, MojoExec
         .orElse(null);
   }
 
-  /** Returns the manifests that {@code kafka-k3s.manifests} names. */
+  /** Resolves {@code kafka-k3s.manifests}, and fails if the path does not exist. */
   Path manifests(File named) throws MojoFailureException {
     Path path = named.toPath().toAbsolutePath().normalize();
     if (!Files.exists(path)) {
@@ -113,12 +118,12 @@ record BuildModule(Log log, MavenSession session, MavenProject project, MojoExec
     return execution.getMojoDescriptor().getPluginDescriptor();
   }
 
-  /** Returns the command that prints the page of a rule. */
+  /** Returns the command that prints a rule's documentation. */
   String explain(String ruleId) {
     return command("explain", Map.of("rule", ruleId));
   }
 
-  /** Returns the commands that print the pages of docs that a text refers to. */
+  /** Returns an {@code explain} command for each documentation page that a text mentions. */
   List<String> explainPages(String text, Map<String, String> options) {
     return PAGE.matcher(text)
         .results()
@@ -132,8 +137,7 @@ record BuildModule(Log log, MavenSession session, MavenProject project, MojoExec
   }
 
   /**
-   * Returns the command that calls a goal again, with the parameters of this call and a switch that
-   * is set.
+   * Returns a command that reruns a goal with the current properties and one more flag set to true.
    */
   String repeated(String goal, String option) {
     Map<String, String> options = new TreeMap<>();
@@ -143,14 +147,14 @@ record BuildModule(Log log, MavenSession session, MavenProject project, MojoExec
       }
     }
     options.put(PROPERTIES + option, "true");
-    // What the POM says of one execution is not true of a call.
+    // Include the execution id, because a plain command ignores the execution's configuration.
     boolean isOfPom = !isCalled() && execution.getGoal().equals(goal);
     return command(isOfPom ? goal + "@" + execution.getExecutionId() : goal, options);
   }
 
   /**
-   * Returns a line of a finding; a goal that its help names is called as this module needs it: in
-   * full where the POM does not have the plugin.
+   * Rewrites goal names in a finding's help line into commands that work for this module. The goal
+   * is fully qualified if the POM does not declare the plugin.
    */
   String callable(String line) {
     return line.startsWith("  help: ")
@@ -159,7 +163,7 @@ record BuildModule(Log log, MavenSession session, MavenProject project, MojoExec
         : line;
   }
 
-  /** Returns the command that calls a goal for this module, to be copied into the user's shell. */
+  /** Returns a shell command that runs a goal for this module. */
   String command(String goal, Map<String, String> options) {
     return RepairCommand.call(
         Path.of(System.getProperty("user.dir")), project, plugin(), goal, options);

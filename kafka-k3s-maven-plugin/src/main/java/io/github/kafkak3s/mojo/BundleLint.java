@@ -27,7 +27,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 
-/** Checks bundles by the rules, and collects the findings. */
+/** Runs the lint rules on bundles and collects the findings. */
 final class BundleLint {
   private static final int MIN_PARALLEL = 8;
 
@@ -39,7 +39,10 @@ final class BundleLint {
 
   private record Linted(BundleFindings findings, LintSettings settings) {}
 
-  /** Begins a lint; {@code proves} tells whether it also shows which failures clusters survive. */
+  /**
+   * Starts a lint run. If {@code proves} is true, also computes which failures each cluster
+   * survives.
+   */
   BundleLint(LintOptions options, Collection<ListedRule> rules, Baseline baseline, boolean proves) {
     this.options = options;
     this.proves = proves;
@@ -51,17 +54,17 @@ final class BundleLint {
     return run;
   }
 
-  /** Returns the texts that were compiled, by the names of their files. */
+  /** Returns the contents of kafka.yaml and the compiled manifests, keyed by file name. */
   Map<String, String> texts() {
     return texts;
   }
 
-  /** Adds findings that are about no bundle. */
+  /** Adds findings that do not belong to a bundle. */
   void add(List<Finding> findings, LintSettings settings) {
     findings.forEach(finding -> run.add(finding, settings));
   }
 
-  /** Lints manifests as they are, and returns the settings for what else is found. */
+  /** Lints existing manifests. Returns the settings to apply to any other findings. */
   LintSettings lint(List<ManifestSource> sources) {
     LintSettings settings = settings(LintSettings.DEFAULT);
     SiblingBundles neighbours = new SiblingBundles(sources);
@@ -78,11 +81,13 @@ final class BundleLint {
   }
 
   /**
-   * Lints the manifests of a kafka.yaml, and returns the settings for other findings.
+   * Lints the manifests compiled from a kafka.yaml. Returns the settings to apply to any other
+   * findings.
    *
-   * @param fileName the name of kafka.yaml inside the project
-   * @param outputName the name of the output directory inside the project
-   * @param minIsr by directory the {@code min.insync.replicas} that a running cluster keeps
+   * @param fileName the path of kafka.yaml, relative to the project
+   * @param outputName the output directory, relative to the project
+   * @param minIsr the {@code min.insync.replicas} that each running cluster retains, keyed by
+   * bundle directory
    */
   LintSettings lint(
       String fileName, String outputName, Compilation compilation, Map<String, Integer> minIsr) {

@@ -22,9 +22,9 @@ import org.apache.maven.plugins.annotations.Mojo;
 import org.apache.maven.plugins.annotations.Parameter;
 
 /**
- * Fails the build if the committed manifests are out of date with kafka.yaml: edited, missing, no
- * longer generated, or with files that do not belong there. In a pull request it also fails if the
- * change would break the running cluster, for example a reverted commit. Writes nothing. Needs no
+ * Fails the build if the committed manifests are out of date with kafka.yaml, that is, if files are
+ * edited, missing, obsolete or unexpected. In a pull request, also fails if the change would break
+ * the running cluster, as reverting a commit can. Writes no files. Does not require a Maven
  * project.
  */
 @Mojo(
@@ -33,24 +33,26 @@ import org.apache.maven.plugins.annotations.Parameter;
     requiresProject = false,
     threadSafe = true)
 public final class CheckMojo extends AbstractClusterMojo {
-  /** One screen: {@code git diff} shows the whole difference after {@code generate}. */
+  /** Limits the diff to one screen. {@code git diff} shows the rest after {@code generate}. */
   private static final int DIFF_LINES = 50;
 
   private static final int LISTED_FILES = 20;
 
-  /** The states that {@code generate} repairs; it never removes files of the user. */
+  /** The file states that {@code generate} repairs. It never removes user files. */
   private static final Set<FileState> REPAIRABLE =
       EnumSet.of(FileState.MISSING, FileState.EDITED, FileState.STALE, FileState.LEFTOVER);
 
-  /** The directory with the manifests, relative to the project. Default: {@code deploy}. */
+  /**
+   * The directory that contains the manifests, relative to the project. Default: {@code deploy}.
+   */
   @Parameter(property = "kafka-k3s.outputDirectory")
   private File outputDirectory;
 
   /**
-   * The commit or branch whose manifests are deployed, {@code origin/main}: a change since then
-   * that the running cluster cannot take fails the build. Default: the target branch of a pull
-   * request, or the default branch, by the variables of the build server. If it cannot be compared,
-   * a commit that is set here fails the build, any other one gives a warning.
+   * The commit or branch that is currently deployed, for example {@code origin/main}. The build
+   * fails if a change since then would break the running cluster. Default: the pull request's
+   * target branch or the default branch, read from CI environment variables. If the comparison is
+   * not possible, the build fails when this parameter is set and logs a warning otherwise.
    */
   @Parameter(property = "kafka-k3s.base")
   private String base;
@@ -93,15 +95,18 @@ public final class CheckMojo extends AbstractClusterMojo {
         summary(step, drift) + (fields.isEmpty() ? "" : origins(fields)));
   }
 
-  /** Says where a change belongs that was made in the manifests: generate undoes it. */
+  /**
+   * Lists the kafka.yaml fields to change instead of the manifests, which {@code generate}
+   * overwrites.
+   */
   private static String origins(List<String> fields) {
     return "\nIt overwrites the manifests. If they were edited, make the change in kafka.yaml instead:\n  "
         + fields.stream().limit(LISTED_FILES).collect(Collectors.joining("\n  "));
   }
 
   /**
-   * Returns how many files are in which state, what the user must decide, and the command to run.
-   * Starts with a line break, since Maven prints a long text of its own before it.
+   * Returns the failure message: file counts by state, files to remove manually, and the command to
+   * run. It starts with a line break because Maven prints a long prefix before it.
    */
   private static String summary(CompileStep step, List<Item> drift) {
     Map<FileState, Long> counts = drift.stream()

@@ -9,12 +9,12 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
 
-/** What tests read about the brokers that run for them. */
+/** Writes the files that tests use to find and connect to the local brokers. */
 final class ClientFiles {
-  /** Options of a client of the first listener. */
+  /** The file with the client settings for the first listener. */
   static final String CLIENT = "client.properties";
 
-  /** Node id and process id of each pod. */
+  /** The file with the node id and process id of each pod. */
   static final String PODS = "pods.properties";
 
   private final LocalCluster cluster;
@@ -26,7 +26,7 @@ final class ClientFiles {
     this.directory = directory;
   }
 
-  /** Writes all of them. */
+  /** Writes the client settings and the pod list. */
   void write() throws LocalException {
     try {
       Path client = directory.resolve(CLIENT);
@@ -42,7 +42,7 @@ final class ClientFiles {
     }
   }
 
-  /** Writes which process is which pod, if that has changed; whole or not at all. */
+  /** Atomically rewrites the pod list if a process id has changed. */
   void writePods() throws IOException {
     StringBuilder text = new StringBuilder();
     for (LocalPod pod : cluster.pods()) {
@@ -62,12 +62,12 @@ final class ClientFiles {
     }
   }
 
-  /** Removes the process ids, which will be reused. */
+  /** Deletes the pod list, because the operating system reuses process ids. */
   void removePods() {
     try {
       Files.deleteIfExists(directory.resolve(PODS));
     } catch (IOException e) {
-      // The next run writes it anew.
+      // The next run overwrites the file.
     }
   }
 }

@@ -12,16 +12,16 @@ import java.util.Optional;
 import org.apache.maven.plugin.MojoFailureException;
 
 /**
- * A page of docs for the cluster of a project.
+ * Fills a documentation page with the names of the project's cluster.
  *
- * @param page its name, {@code replace-a-disk}
- * @param environment the cluster that the user has chosen; null for the only one
- * @param pod the pod that has a problem; null for an example
+ * @param page the page name, for example {@code replace-a-disk}
+ * @param environment the selected environment, or null if there is only one
+ * @param pod the affected pod, or null to use an example pod
  */
 record ClusterPage(BuildModule module, String page, String environment, String pod) {
   /**
-   * Returns the generated clusters of a module: those that are committed, since they run; before
-   * the first {@code generate} those of kafka.yaml.
+   * Returns the module's generated clusters. Uses the committed manifests, because those are
+   * deployed, and compiles kafka.yaml only if none exist yet.
    */
   static List<CommittedManifests> clusters(CompileStep step) {
     Findings ignored = new Findings();
@@ -36,7 +36,7 @@ record ClusterPage(BuildModule module, String page, String environment, String p
         .toList();
   }
 
-  /** Returns the text for the chosen cluster; other pages than runbooks as they are. */
+  /** Returns a runbook adapted to the selected cluster. Other pages are returned unchanged. */
   String of(String text, List<CommittedManifests> clusters) throws MojoFailureException {
     if (!RunbookPage.isRunbook(page, text)) {
       return text;

@@ -32,12 +32,13 @@ import org.apache.maven.plugin.logging.Log;
 import org.apache.maven.project.MavenProject;
 
 /**
- * The first step of the goals that read kafka.yaml: from their parameters to the bundles in memory.
+ * Compiles kafka.yaml to in-memory bundles. This is the first step of every goal that reads
+ * kafka.yaml.
  *
- * @param file kafka.yaml, absolute
- * @param isNamed whether the user has set it
- * @param environment the only environment to compile; null for all
- * @param committed the committed bundles below the output directory
+ * @param file the absolute path of kafka.yaml
+ * @param isNamed whether the user set the file explicitly
+ * @param environment the environment to compile, or null for all
+ * @param committed the committed bundles in the output directory
  */
 record CompileStep(
     BuildModule module,
@@ -49,7 +50,7 @@ record CompileStep(
   /** The default output directory, relative to the project. */
   static final String OUTPUT_DIRECTORY = "deploy";
 
-  /** Takes the parameters of a goal; null stands for the default. */
+  /** Creates a step from a goal's parameters. Null selects the default. */
   CompileStep(BuildModule module, File file, File outputDirectory, String environment) {
     this(module, file, module.paths().resolve(outputDirectory, OUTPUT_DIRECTORY), environment);
   }
@@ -64,13 +65,16 @@ record CompileStep(
         CommittedBundles.of(output, named(module.paths(), output)));
   }
 
-  /** Returns the same for a goal that writes: bundles get everything new that restarts no pod. */
+  /**
+   * Returns a copy that applies all plugin updates that do not restart pods. Used by goals that
+   * write manifests.
+   */
   CompileStep renewing() {
     return new CompileStep(
         module, file, isNamed, outputDirectory, environment, committed.renewed());
   }
 
-  /** Returns the same with another log. */
+  /** Returns a copy that uses the given log. */
   CompileStep with(Log log) {
     BuildModule other =
         new BuildModule(log, module.session(), module.project(), module.execution());
@@ -90,17 +94,17 @@ record CompileStep(
     return environment == null;
   }
 
-  /** Returns the name of kafka.yaml inside the project. */
+  /** Returns the path of kafka.yaml, relative to the project. */
   String fileName() {
     return named(paths(), file);
   }
 
-  /** Returns the name of kafka.yaml on the console. */
+  /** Returns the path of kafka.yaml as printed on the console. */
   String shownFile() {
     return paths().shown(file);
   }
 
-  /** Returns the name of the output directory inside the project. */
+  /** Returns the path of the output directory, relative to the project. */
   String outputName() {
     return named(paths(), outputDirectory);
   }
@@ -110,15 +114,15 @@ record CompileStep(
     return name.isEmpty() ? "." : name;
   }
 
-  /** Returns the name of the output directory on the console. */
+  /** Returns the path of the output directory as printed on the console. */
   String shownOutput() {
     return paths().shown(outputDirectory);
   }
 
   /**
-   * Returns the module that keeps the manifests of this file in place of this one: it lies there,
-   * and the POM there names it too. Empty for the module itself, and where this one has manifests
-   * of the file already.
+   * Returns the artifact id of another module that owns this kafka.yaml, meaning that it contains
+   * the file and configures it in its POM. Returns empty if this module contains the file or
+   * already has manifests for it.
    */
   Optional<String> owner() {
     if (!isNamed || file.startsWith(paths().base())) {
@@ -142,19 +146,19 @@ record CompileStep(
     return ManifestSet.of(bundle, outputName() + "/" + bundle.directory(), new Findings());
   }
 
-  /** Returns what reads and writes the output directory. */
+  /** Returns the store that reads and writes the output directory. */
   BundleStore store() {
     return new BundleStore(outputDirectory, outputName());
   }
 
-  /** Compares the files of a compilation with those below the output directory. */
+  /** Compares the compiled files with the files in the output directory. */
   Optional<Comparison> comparison(Compilation compilation, Findings findings) {
     GeneratedOutput files =
         new GeneratedOutput(compilation.bundles(), compilation.images(), isWhole());
     return store().compare(files, findings);
   }
 
-  /** Compares them, and fails where the output directory cannot be read. */
+  /** Compares the compiled files with the output directory, and fails if it cannot be read. */
   Comparison comparison(Compilation compilation) throws MojoFailureException {
     Findings findings = new Findings();
     Optional<Comparison> comparison = comparison(compilation, findings);
@@ -162,16 +166,15 @@ record CompileStep(
     return comparison.orElseThrow();
   }
 
-  /** Prints findings about the output directory, and fails where one is an error. */
+  /** Prints findings about the output directory, and fails if any is an error. */
   void failOnErrors(Findings findings) throws MojoFailureException {
     new Console(module).failOnErrors(outputName(), findings);
   }
 
   /**
-   * Reports breaking changes for a cluster that runs the committed manifests, and new clusters that
-   * could not form.
+   * Reports changes that would break a running cluster, and new clusters that could not bootstrap.
    *
-   * @param running the manifests that the clusters run
+   * @param running the manifests that are currently deployed
    */
   BundleChanges compare(
       CommittedBundles running, Compilation compilation, Set<String> accepted, Findings findings) {
@@ -193,14 +196,14 @@ record CompileStep(
     return changes;
   }
 
-  /** Compiles again, with changes that the user accepts in the manifests. */
+  /** Recompiles so that the manifests record the changes the user accepted. */
   Compilation accepting(Map<String, String> accepted, Compilation compilation) {
     return accepted.isEmpty()
         ? compilation
         : compile(committed.accepting(accepted), new Findings()).orElseThrow();
   }
 
-  /** Returns the call of {@code generate} that writes what this step compiles. */
+  /** Returns the {@code generate} command that writes the output of this step. */
   String repairCommand() {
     Map<String, String> options = new LinkedHashMap<>();
     if (isNamed) {
@@ -216,11 +219,11 @@ record CompileStep(
   }
 
   /**
-   * Compiles, and prints the findings about kafka.yaml.
+   * Compiles kafka.yaml and prints the findings.
    *
-   * @param verb what the goal does, for the message that there is nothing to do
-   * @return the selected bundles; empty where this project has no kafka.yaml and needs none
-   * @throws MojoFailureException where kafka.yaml has errors, or is missing
+   * @param verb the goal's action, used in the message "nothing to ..."
+   * @return the selected bundles, or empty if the project has no kafka.yaml and does not need one
+   * @throws MojoFailureException if kafka.yaml has errors, or is required but missing
    */
   Optional<Compilation> run(String verb) throws MojoFailureException {
     Findings findings = new Findings();
@@ -230,12 +233,11 @@ record CompileStep(
   }
 
   /**
-   * Compiles.
+   * Compiles kafka.yaml without printing the findings.
    *
-   * @param verb what the goal does, for the message that there is nothing to do
+   * @param verb the goal's action, used in the message "nothing to ..."
    * @param findings receives the findings about kafka.yaml
-   * @return the selected bundles; empty where there is an error among the findings, or where this
-   *     project has no kafka.yaml and needs none
+   * @return the selected bundles, or empty if there are errors or the project has no kafka.yaml
    */
   Optional<Compilation> compile(String verb, Findings findings) {
     if (!isNamed && !KafkaYaml.exists(file)) {
@@ -253,7 +255,7 @@ record CompileStep(
         .flatMap(all -> select(all, findings));
   }
 
-  /** Rejects several environments, for a goal that works with one. */
+  /** Fails if more than one environment is selected. */
   void requireOne(Compilation compilation) throws MojoFailureException {
     if (compilation.bundles().size() > 1) {
       throw new MojoFailureException(shownFile() + " has the environments "
@@ -263,7 +265,7 @@ record CompileStep(
   }
 
   private boolean hasBundles(Findings findings) {
-    // Compared with no bundle at all, every generated directory is left over.
+    // Comparing with an empty output marks every generated directory as obsolete.
     return store().compare(new GeneratedOutput(List.of(), "", true), findings).stream()
         .flatMap(comparison -> comparison.drift().stream())
         .anyMatch(item -> item.state() == FileState.GONE);

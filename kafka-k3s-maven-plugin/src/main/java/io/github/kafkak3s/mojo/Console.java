@@ -17,7 +17,7 @@ import java.util.stream.Stream;
 import org.apache.maven.plugin.MojoFailureException;
 import org.apache.maven.plugin.logging.Log;
 
-/** Maven's log as the place where the findings about one input go. */
+/** Prints the findings about one input to the Maven log. */
 record Console(BuildModule module, FindingText text) {
   Console(BuildModule module) {
     this(
@@ -26,12 +26,12 @@ record Console(BuildModule module, FindingText text) {
             module.paths().prefix(), name -> source(module.paths(), name, YamlLimits.LANGUAGE)));
   }
 
-  /** Returns the text of a file by its name in places. */
+  /** Reads a source file, given the file name used in source locations. */
   static Optional<String> source(ProjectPaths paths, String name, YamlLimits limits) {
     return YamlSource.read(paths.base().resolve(name), name, limits, new Findings());
   }
 
-  /** Prints a line at the level of a severity. */
+  /** Logs a line at the level that matches a severity. */
   static void print(Log log, Severity severity, String line) {
     switch (severity) {
       case ERROR -> log.error(line);
@@ -41,14 +41,14 @@ record Console(BuildModule module, FindingText text) {
   }
 
   /**
-   * Returns where lines are printed as they are: a logger puts its own words before them, and so
-   * does Maven 4 before what goes through System.out. It is the process's own, and never closed.
+   * Returns the raw standard output of the process, which must not be closed. Loggers add a prefix
+   * to each line, and Maven 4 also adds one to {@code System.out}.
    */
   static PrintStream stdout() {
     return new PrintStream(new FileOutputStream(FileDescriptor.out), true, StandardCharsets.UTF_8);
   }
 
-  /** Names the command that explains the most severe finding, unless that is an info. */
+  /** Returns a hint with the {@code explain} command for the most severe error or warning. */
   static Optional<String> explanation(Stream<Finding> findings, BuildModule module) {
     return findings
         .filter(finding -> finding.severity() != Severity.INFO)
@@ -57,7 +57,7 @@ record Console(BuildModule module, FindingText text) {
   }
 
   /**
-   * Prints every finding in the order of its place, and fails the goal where one is an error.
+   * Prints all findings, sorted by source location, and fails the goal if any is an error.
    *
    * @param subject the file that the findings are about, relative to the project
    */

@@ -22,16 +22,16 @@ import java.util.function.BiConsumer;
 import java.util.function.Consumer;
 import java.util.stream.Stream;
 
-/** Where a change belongs that a person or a tool has made in generated files. */
+/** Maps edits in generated files back to the kafka.yaml fields that should be changed instead. */
 final class EditedManifests {
   private EditedManifests() {}
 
   /**
-   * Returns the places that decide what differs, in the order of the files: fields of kafka.yaml,
-   * or files that are copied.
+   * Returns the source of each edited value, in file order. A source is a kafka.yaml field or a
+   * copied file.
    *
-   * @param output the name of the output directory inside the project
-   * @param prefix what stands before a name inside the project on the console
+   * @param output the output directory, relative to the project
+   * @param prefix the prefix that the console adds to project-relative paths
    */
   static List<String> fields(
       String output, String prefix, Compilation compilation, List<Item> drift) {
@@ -55,7 +55,7 @@ final class EditedManifests {
     return List.copyOf(fields);
   }
 
-  /** Passes on the place in kafka.yaml of each value that differs in a file. */
+  /** Reports the kafka.yaml location of each value that differs in a file. */
   private static void places(Item item, SourceMap origins, Consumer<Place> found) {
     Findings faults = new Findings();
     Optional<YamlNode> committed = YamlSource.read(
@@ -80,8 +80,8 @@ final class EditedManifests {
   }
 
   /**
-   * Passes on the pointer and the text of each value that differs, in a block that of each line.
-   * One of the two is null where only the other file has the value.
+   * Reports the JSON pointer and text of each differing value. Multi-line values are compared line
+   * by line. A node is null if only the other file has the value.
    */
   private static void compare(YamlNode one, YamlNode other, BiConsumer<String, String> found) {
     if (one == null || other == null) {

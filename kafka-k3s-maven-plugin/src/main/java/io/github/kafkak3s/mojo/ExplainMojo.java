@@ -16,28 +16,30 @@ import org.apache.maven.plugins.annotations.Parameter;
 import org.apache.maven.project.MavenProject;
 
 /**
- * Prints the page of a rule (the problem, an example, what happens, how to fix it, and when to
- * suppress it), or a page of docs. The commands of a page have the names, ports and options of your
- * cluster, where the project has one. Needs no project and no network.
+ * Prints the documentation of a rule (problem, example, consequence, fix, and when to suppress it)
+ * or a page of the manual. If the project has a cluster, the commands in the page use its names,
+ * ports and settings. Does not require a Maven project or network access.
  */
 @Mojo(name = "explain", requiresProject = false, aggregator = true, threadSafe = true)
 public final class ExplainMojo extends AbstractClusterMojo {
-  /** The rule, by its id or its name: {@code KK3501} or {@code no-write-slack}. */
+  /**
+   * The id or name of the rule to explain, for example {@code KK3501} or {@code no-write-slack}.
+   */
   @Parameter(property = "rule")
   private String rule;
 
-  /** A page of docs, for example {@code replace-a-disk}. */
+  /** The name of the manual page to print, for example {@code replace-a-disk}. */
   @Parameter(property = "page")
   private String page;
 
   /**
-   * The pod that has a problem, for the commands of the page. Default: a controller,
-   * {@code kafka-2}.
+   * The affected pod, used in the page's commands. Default: a controller pod, such as {@code
+   * kafka-2}.
    */
   @Parameter(property = "pod")
   private String pod;
 
-  /** The directory with the committed manifests. Default: {@code deploy}. */
+  /** The directory that contains the committed manifests. Default: {@code deploy}. */
   @Parameter(property = "kafka-k3s.outputDirectory")
   private File outputDirectory;
 
@@ -73,7 +75,7 @@ public final class ExplainMojo extends AbstractClusterMojo {
     print(RuleTable.page(found.get().rule()));
   }
 
-  /** Returns the clusters of all modules, as they are committed; else as kafka.yaml has them. */
+  /** Returns the clusters of all modules, from the committed manifests or else from kafka.yaml. */
   private List<CommittedManifests> clusters() {
     Map<Path, List<CommittedManifests>> clusters = new LinkedHashMap<>();
     for (MavenProject project : module().session().getProjects()) {
@@ -87,7 +89,7 @@ public final class ExplainMojo extends AbstractClusterMojo {
     return clusters.values().stream().flatMap(List::stream).toList();
   }
 
-  /** Prints also with {@code -q}: the text is all that this goal is called for. */
+  /** Prints the text even with {@code -q}, because printing it is the purpose of this goal. */
   private void print(String text) {
     text.lines().forEach(getLog().isInfoEnabled() ? getLog()::info : Console.stdout()::println);
   }

@@ -8,7 +8,7 @@ import org.apache.maven.model.ConfigurationContainer;
 import org.apache.maven.model.Plugin;
 import org.apache.maven.project.MavenProject;
 
-/** What the Failsafe of a module makes of Maven's flags. */
+/** Predicts how a module's Failsafe plugin handles {@code -DskipTests} and {@code argLine}. */
 final class FailsafeFlags {
   private static final String FAILSAFE = "org.apache.maven.plugins:maven-failsafe-plugin";
 
@@ -18,8 +18,8 @@ final class FailsafeFlags {
   private FailsafeFlags() {}
 
   /**
-   * Returns whether integration tests run in spite of {@code -DskipTests}: those of Failsafe 3.6.0
-   * and later do (SUREFIRE-823), and where its version is not written it may be such a one.
+   * Returns whether integration tests run despite {@code -DskipTests}. They do with Failsafe 3.6.0
+   * and later (SUREFIRE-823). An unspecified version is assumed to be recent.
    */
   static boolean ignoreSkipTests(MavenProject project) {
     Plugin failsafe = project.getPlugin(FAILSAFE);
@@ -32,9 +32,8 @@ final class FailsafeFlags {
   }
 
   /**
-   * Returns whether the POM gives the JVM of the integration tests arguments of its own in place of
-   * those that plugins have put into the property {@code argLine}, and hands over no system
-   * property of ours otherwise.
+   * Returns whether the POM overrides Failsafe's {@code argLine} without including the {@code
+   * argLine} property, and does not pass this plugin's system property in another way.
    */
   static boolean dropArguments(MavenProject project) {
     Plugin failsafe = project.getPlugin(FAILSAFE);

@@ -26,13 +26,13 @@ import java.util.function.Function;
 import org.apache.maven.plugin.MojoExecutionException;
 import org.apache.maven.plugin.logging.Log;
 
-/** Fixes one kafka.yaml on the disk, and shows what it does. */
+/** Applies automatic fixes to a kafka.yaml on disk and logs each edit. */
 record FixTask(CompileStep step, LintOptions options) {
   /**
-   * Returns a function that compiles and lints a text of kafka.yaml, with all environments and
-   * without a baseline.
+   * Returns a function that compiles and lints the given kafka.yaml content, for all environments
+   * and without a baseline.
    *
-   * @param file kafka.yaml, absolute
+   * @param file the absolute path of kafka.yaml
    * @param outputName the output directory, relative to the project
    */
   static Function<String, LintOutcome> judge(
@@ -55,7 +55,7 @@ record FixTask(CompileStep step, LintOptions options) {
     };
   }
 
-  /** Fixes the file; leaves it alone where there is none, or where it cannot be read. */
+  /** Fixes the file. Does nothing if the file is missing or cannot be decoded. */
   void run() throws MojoExecutionException {
     if (!Files.isRegularFile(step.file())) {
       return;
@@ -82,7 +82,7 @@ record FixTask(CompileStep step, LintOptions options) {
       log.info(step.shownFile() + ": nothing to fix automatically");
       return;
     }
-    // A byte order mark is no part of the text and stays; what was UTF-16 becomes UTF-8.
+    // Keep the byte order mark, which is not part of the text. UTF-16 files become UTF-8.
     String mark = YamlSource.lengthOfMark(bytes) > 0 ? "\uFEFF" : "";
     replace(file, (mark + fixed.text()).getBytes(StandardCharsets.UTF_8));
     for (Finding finding : fixed.findings()) {
@@ -93,12 +93,12 @@ record FixTask(CompileStep step, LintOptions options) {
     LineDiff.unified(step.shownFile(), before, "fixed", fixed.text()).forEach(log::info);
   }
 
-  /** Writes beside the file and renames, so that it is never half written. */
+  /** Replaces the file atomically, by renaming a temporary file. */
   private static void replace(Path file, byte[] bytes) throws IOException {
     String run = HexFormat.of().toHexDigits(ThreadLocalRandom.current().nextLong());
     Path temporary = file.resolveSibling("." + file.getFileName() + "." + run);
     try {
-      // With the file's own rights.
+      // Copy first to preserve the file permissions.
       Files.copy(file, temporary, StandardCopyOption.COPY_ATTRIBUTES);
       Files.write(temporary, bytes);
       Files.move(

@@ -4,14 +4,14 @@ import java.io.IOException;
 import java.util.function.BooleanSupplier;
 import org.apache.maven.plugin.MojoExecutionException;
 
-/** A goal that runs until its user ends it. */
+/** Keeps a goal running in the foreground until the user stops it. */
 final class Foreground {
   private Foreground() {}
 
   /**
-   * Says how to end it, and waits.
+   * Prints how to stop the goal, then waits.
    *
-   * @return whether the user has ended it; false where it has stopped running by itself
+   * @return true if the user stopped the goal, false if the task ended by itself
    */
   static boolean await(BuildModule module, BooleanSupplier isRunning)
       throws MojoExecutionException, InterruptedException {
@@ -19,7 +19,7 @@ final class Foreground {
         module.session().getRequest().isInteractiveMode() && System.console() != null;
     module
         .log()
-        .info(isWatched ? "Press Enter or Ctrl-C to stop" : "Runs until this process is ended");
+        .info(isWatched ? "Press Enter or Ctrl-C to stop" : "Running until this process is stopped");
     while (!(isWatched && isEnterPressed())) {
       if (!isRunning.getAsBoolean()) {
         return false;

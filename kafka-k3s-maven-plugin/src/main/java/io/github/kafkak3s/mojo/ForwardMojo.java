@@ -24,25 +24,28 @@ import org.apache.maven.plugins.annotations.Parameter;
 import org.eclipse.aether.RepositorySystem;
 
 /**
- * Makes the running cluster reachable for programs on this machine, until you press Enter or
- * Ctrl-C: {@code kubectl port-forward} to each broker, and a bootstrap address here. Clients
- * connect with {@code target/kafka-k3s/forward/client.properties}, without TLS as far as this
- * machine. Requires only the permissions to forward ports and to read the Secret of the user.
+ * Makes the running cluster reachable from the local machine until you press Enter or Ctrl-C. Runs
+ * {@code kubectl port-forward} for each broker and provides a local bootstrap address. Clients
+ * connect with {@code target/kafka-k3s/forward/client.properties}; the local connection does not
+ * use TLS. Requires only permission to forward ports and to read the user's Secret.
  */
 @Mojo(name = "forward", requiresProject = false, threadSafe = true)
 public final class ForwardMojo extends AbstractClusterMojo {
   @Inject
   private RepositorySystem repositorySystem;
 
-  /** The context of kubectl to use. Default: the current one. */
+  /** The kubectl context to use. Default: the current context. */
   @Parameter(property = "kafka-k3s.context")
   private String context;
 
-  /** The user of kafka.yaml that clients authenticate as. Default: the only one. */
+  /**
+   * The kafka.yaml user that clients authenticate as. Default: the only user, if there is exactly
+   * one.
+   */
   @Parameter(property = "kafka-k3s.user")
   private String user;
 
-  /** The port of the first broker on this machine; the next broker has the next port. */
+  /** The local port of the first broker. The other brokers use the following ports. */
   @Parameter(property = "kafka-k3s.forward.port", defaultValue = "9092")
   private String forwardPort;
 
@@ -114,7 +117,9 @@ public final class ForwardMojo extends AbstractClusterMojo {
     return result.text();
   }
 
-  /** Returns the user that clients authenticate as; empty where they do not. */
+  /**
+   * Returns the user that clients authenticate as, or empty if the listener has no authentication.
+   */
   private Optional<String> user(Cluster cluster) throws MojoFailureException {
     if (ForwardedClient.listener(cluster).authentication() == Authentication.NONE) {
       return Optional.empty();

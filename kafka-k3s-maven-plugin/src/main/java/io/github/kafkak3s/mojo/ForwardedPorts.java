@@ -15,7 +15,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.function.Consumer;
 import java.util.stream.Collectors;
 
-/** The program that forwards ports to the brokers, as a child of this process. */
+/** Runs the {@link Forward} proxy as a child process. */
 final class ForwardedPorts implements AutoCloseable {
   private final Process process;
   private final Consumer<String> output;
@@ -27,13 +27,13 @@ final class ForwardedPorts implements AutoCloseable {
   }
 
   /**
-   * Starts it.
+   * Starts the proxy process.
    *
-   * @param classPath Kafka's clients and the classes of this plugin
-   * @param tls the file with the options of what connects to the brokers
-   * @param port the port of the first broker on this machine
-   * @param kubectl the program, with the options that choose the namespace
-   * @param output gets a line whenever a broker can be reached or no longer
+   * @param classPath the Kafka client jars and this plugin's classes
+   * @param tls the file with the TLS settings for connecting to the brokers
+   * @param port the local port of the first broker
+   * @param kubectl the kubectl command, with the options that select the namespace
+   * @param output receives a line whenever a broker becomes reachable or unreachable
    */
   static ForwardedPorts start(
       List<Path> classPath,
@@ -82,7 +82,7 @@ final class ForwardedPorts implements AutoCloseable {
     isReady.complete(false);
   }
 
-  /** Waits until a broker can be reached; returns false where none can. */
+  /** Waits for the first connection attempts. Returns whether any broker is reachable. */
   boolean awaitFirst() {
     return isReady.join();
   }
@@ -91,7 +91,7 @@ final class ForwardedPorts implements AutoCloseable {
     return process.isAlive();
   }
 
-  /** Ends it with its children, which end with its standard input. */
+  /** Stops the proxy and its child processes by closing its standard input. */
   @Override
   public void close() {
     try {

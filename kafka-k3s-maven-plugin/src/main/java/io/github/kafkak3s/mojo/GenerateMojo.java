@@ -21,24 +21,24 @@ import org.apache.maven.plugins.annotations.Mojo;
 import org.apache.maven.plugins.annotations.Parameter;
 
 /**
- * Compiles kafka.yaml into Kubernetes manifests and writes those that differ from the disk. Run it
- * by hand and commit what it writes; a build binds {@code check} instead. Nothing is written unless
- * everything compiles. Needs no project.
+ * Compiles kafka.yaml to Kubernetes manifests and writes the files that changed. Run this goal
+ * manually and commit the result; bind {@code check} to the build instead. Writes nothing unless
+ * everything compiles. Does not require a Maven project.
  */
 @Mojo(name = "generate", requiresProject = false, threadSafe = true)
 public final class GenerateMojo extends AbstractClusterMojo {
   /**
-   * The directory below which each cluster or environment gets a directory of its own, relative to
-   * the project. Only files with the header of this plugin are overwritten or removed there.
-   * Default: {@code deploy}.
+   * The output directory, relative to the project. Each cluster or environment gets its own
+   * subdirectory. Only files that have this plugin's header are overwritten or removed. Default:
+   * {@code deploy}.
    */
   @Parameter(property = "kafka-k3s.outputDirectory")
   private File outputDirectory;
 
   /**
-   * Breaking changes to write anyway, by rule id, separated by commas: {@code KK9502}. Use it on
-   * the command line for a single change, not in a POM. The manifests list what was accepted, so
-   * that a reviewer sees it and {@code check} accepts the change too.
+   * Comma-separated rule ids of breaking changes to write anyway, for example {@code KK9502}. Set
+   * it on the command line for a single change, not in a POM. The manifests record the accepted
+   * changes, so that reviewers see them and {@code check} also accepts them.
    */
   @Parameter(property = "kafka-k3s.accept")
   private Set<String> accept;
@@ -48,7 +48,7 @@ public final class GenerateMojo extends AbstractClusterMojo {
   private boolean skipGenerate;
 
   /**
-   * Writes manifests even if {@code lint} finds errors in them. Skips the goal {@code lint} too.
+   * Writes manifests even if {@code lint} finds errors in them. Also skips the {@code lint} goal.
    */
   @Parameter(property = "kafka-k3s.lint.skip", defaultValue = "false")
   private boolean skipLint;
@@ -58,7 +58,7 @@ public final class GenerateMojo extends AbstractClusterMojo {
     forEachKafkaYaml("generate", skipGenerate, outputDirectory, step -> {
       Set<String> accepted = accept == null ? Set.of() : accept;
       Parameters.checkNames("accept", accepted, TransitionRules.ids());
-      // What is accepted is compared with commits, too.
+      // Do not use the cached result when accepting changes, because that also reads Git history.
       Optional<RepeatedCall> call = accepted.isEmpty()
           ? RepeatedCall.of(step, List.of(skipLint), () -> "")
           : Optional.empty();
@@ -73,9 +73,11 @@ public final class GenerateMojo extends AbstractClusterMojo {
     });
   }
 
-  /** Fails where the manifests could not run or would lose data. */
+  /**
+   * Fails if the manifests have lint errors, such as pods that cannot start or possible data loss.
+   */
   private void lint(CompileStep step, Compilation compilation) throws MojoFailureException {
-    // Only rules that may find an error are asked, unless kafka.yaml makes errors of others. An
+    // Run only the rules that can report errors, unless kafka.yaml raises other rules to errors. An
     // unused suppression is only a warning.
     boolean raises = compilation.files().values().stream()
         .anyMatch(file -> LintContexts.settings(file.spec()).raises());
@@ -101,7 +103,7 @@ public final class GenerateMojo extends AbstractClusterMojo {
     try {
       step.failOnErrors(transitions);
     } catch (MojoFailureException e) {
-      // The manual steps are part of the decision about a breaking change.
+      // The user needs the manual steps to decide whether to accept a breaking change.
       output.printSteps(false);
       throw new MojoFailureException(e.getMessage() + output.neverApplied(transitions), e);
     }

@@ -18,24 +18,24 @@ import java.util.stream.Collectors;
 import org.apache.maven.plugin.logging.Log;
 
 /**
- * What {@code generate} says: what it has written, and what is left to do by hand.
+ * Prints the result of {@code generate}: the written files and the remaining manual steps.
  *
- * @param changes from what is committed
+ * @param changes the changes relative to the committed manifests
  */
 record GenerateOutput(CompileStep step, Compilation compilation, BundleChanges changes) {
-  /** What the admission policy lets pass once it is accepted. */
+  /** The node removal rules whose acceptance the admission policy checks. */
   private static final List<String> REMOVALS = List.of("KK9504", "KK9505");
 
-  /** Not said where false is written: that was decided. */
+  /** Not logged if kafka.yaml explicitly sets the field to false. */
   private static final String UNPROTECTED =
-      "%s has no admission policy: kubectl delete -k, or a deleted namespace, deletes all records without a question. Set validatingAdmissionPolicy: true in %s (docs/protection.md)";
+      "%s has no admission policy: kubectl delete -k, or a deleted namespace, deletes all records without confirmation. Set validatingAdmissionPolicy: true in %s (docs/protection.md)";
 
   private static final String PRUNED =
       "%s: Argo CD and Flux prune what this change removes; after kubectl apply and its rollout, run: %s";
   private static final String ACCEPTS_NOTHING =
       "kafka-k3s.accept=%1$s accepts nothing: %2$s has no such change since the last commit. If the API server rejected one that is committed, run: git restore --source=%3$s^ %2$s && %4$s -Dkafka-k3s.accept=%1$s";
 
-  /** Prints what was written, what the user must know about it, and the manual steps. */
+  /** Prints a summary of the written files, related notices, and the manual steps. */
   void printWritten(Comparison comparison, WriteResult done) {
     Log log = step.log();
     log.info("Generated %s from %s: %s written, %s unchanged, %s removed"
@@ -61,7 +61,7 @@ record GenerateOutput(CompileStep step, Compilation compilation, BundleChanges c
       }
     }
     compilation.overlaps().forEach((directories, line) -> {
-      // Said when they change: clusters of their own are as good an answer as other names.
+      // Warn only when these bundles change, because they may target separate Kubernetes clusters.
       if (directories.stream().anyMatch(directory -> isWritten(directory, done))) {
         log.warn(line);
       }
@@ -76,7 +76,7 @@ record GenerateOutput(CompileStep step, Compilation compilation, BundleChanges c
     }
   }
 
-  /** Returns the directory of a bundle on the console. */
+  /** Returns a bundle's directory as printed on the console. */
   private String shown(String directory) {
     return step.shownOutput() + "/" + directory;
   }
@@ -87,8 +87,8 @@ record GenerateOutput(CompileStep step, Compilation compilation, BundleChanges c
   }
 
   /**
-   * Returns what to do about breaking changes of a cluster that exists only as files, as in the
-   * first days of most.
+   * Returns advice on breaking changes for a cluster that has not been deployed yet, which is
+   * common in new projects.
    */
   String neverApplied(Findings transitions) {
     String output = step.outputName() + "/";
@@ -101,15 +101,15 @@ record GenerateOutput(CompileStep step, Compilation compilation, BundleChanges c
         .collect(Collectors.joining(" and "));
     return directories.isEmpty()
         ? ""
-        : ("\nIf %s was never applied to a cluster, restore the version that was from Git, or delete it,"
+        : ("\nIf %s was never applied to a cluster, restore the last applied version from Git, or delete it,"
                 + " and run generate again")
             .formatted(directories);
   }
 
   /**
-   * Returns what to do where the user accepts the removal of nodes, and there is none: one that was
-   * committed before, and that the API server has rejected, is accepted against the commit before
-   * it. Empty where no admission policy rejects anything.
+   * Returns advice for when the user accepts a node removal but the change does not remove any
+   * nodes. If the API server rejected an already committed removal, it must be accepted relative to
+   * the previous commit. Returns empty if there is no admission policy.
    */
   Optional<String> acceptsNothing(Set<String> accepted) {
     String rules = REMOVALS.stream().filter(accepted::contains).collect(Collectors.joining(","));
@@ -120,7 +120,10 @@ record GenerateOutput(CompileStep step, Compilation compilation, BundleChanges c
             .map(commit -> ACCEPTS_NOTHING.formatted(rules, output, commit, step.repairCommand()));
   }
 
-  /** Prints the manual steps; those of a rejected change are in its findings. */
+  /**
+   * Prints the manual steps. The steps of a rejected change are omitted because its findings
+   * include them.
+   */
   void printSteps(boolean isWritten) {
     Log log = step.log();
     changes.steps().forEach((directory, steps) -> {
@@ -137,7 +140,7 @@ record GenerateOutput(CompileStep step, Compilation compilation, BundleChanges c
       for (ManualStep each : left) {
         if (each.needsOtherSecrets()) {
           fetchCommand(directory).ifPresent(command -> {
-            log.warn("- if the cluster runs, first fetch the Secrets that it has");
+            log.warn("- if the cluster runs, first fetch its Secrets");
             log.warn("  " + command);
           });
         }
@@ -149,8 +152,8 @@ record GenerateOutput(CompileStep step, Compilation compilation, BundleChanges c
   }
 
   /**
-   * Returns the command that fetches the Secrets of a running cluster, which new ones must fit;
-   * empty where they are on this computer.
+   * Returns the command that fetches the running cluster's Secrets, which new Secrets must match.
+   * Returns empty if they already exist locally.
    */
   private Optional<String> fetchCommand(String directory) {
     File named = step.module().directoryOfSecrets();
@@ -162,7 +165,10 @@ record GenerateOutput(CompileStep step, Compilation compilation, BundleChanges c
         .findFirst();
   }
 
-  /** Steps of a change that was not written must not be taken before it is. */
+  /**
+   * Returns the heading of the manual steps. If nothing was written, it warns not to perform them
+   * yet.
+   */
   static String heading(String directory, boolean isWritten) {
     return isWritten
         ? "Manual steps for %s:".formatted(directory)

@@ -18,29 +18,29 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.apache.maven.project.MavenProject;
 
-/** Puts the user's repository and clusters into the page about Argo CD and Flux. */
+/** Fills the Argo CD and Flux page with the user's repository and clusters. */
 record GitOpsPage(GitCheckout checkout, List<Cluster> clusters) {
-  /** The file with the page. */
+  /** The file name of the page. */
   static final String NAME = "gitops.md";
 
   private static final Pattern BLOCK = Pattern.compile("(?s)```yaml\n(.*?)```\n");
 
-  /** The address of a repository that has no remote yet. */
+  /** The placeholder URL for a repository that has no remote yet. */
   private static final String EXAMPLE = "https://git.example/shop/platform.git";
 
   private static final String DIRECTORY = "deploy/kafka";
 
   /**
-   * A directory that is applied.
+   * A bundle directory that the GitOps tool applies.
    *
-   * @param name what tells it from the others of the repository
-   * @param path the directory in the repository
-   * @param decryption how Flux decrypts its Secrets, as a line of YAML; empty where none is
-   *     encrypted
+   * @param name a name that is unique among the repository's clusters
+   * @param path the directory, relative to the repository root
+   * @param decryption the YAML line that configures Flux decryption, or empty if no Secret is
+   * encrypted
    */
   record Cluster(String name, String namespace, String path, String decryption) {}
 
-  /** Returns the page for a build. */
+  /** Returns the page filled in for the clusters of the current build. */
   static String filled(String page, BuildModule called) {
     GitCheckout checkout = GitCheckout.of(called.paths().base(), EXAMPLE);
     return new GitOpsPage(checkout, clusters(called, checkout)).fill(page);
@@ -73,7 +73,10 @@ record GitOpsPage(GitCheckout checkout, List<Cluster> clusters) {
     }
   }
 
-  /** Returns what a Kustomization needs for manifests that SOPS has encrypted. */
+  /**
+   * Returns the {@code decryption} line that a Flux Kustomization needs for SOPS-encrypted
+   * manifests, or an empty string if none are encrypted.
+   */
   static String decryption(Collection<String> manifests) {
     List<String> encrypted = manifests.stream()
         .filter(text -> text.contains("\nsops:\n"))
@@ -82,7 +85,7 @@ record GitOpsPage(GitCheckout checkout, List<Cluster> clusters) {
     if (encrypted.isEmpty()) {
       return "";
     }
-    // An empty list is written in brackets.
+    // SOPS writes unused key types as [], so a line break after the colon means the type is used.
     String key = Stream.of("age", "pgp")
         .filter(kind -> encrypted.stream().anyMatch(text -> text.contains(" " + kind + ":\n")))
         .findFirst()
@@ -97,7 +100,7 @@ record GitOpsPage(GitCheckout checkout, List<Cluster> clusters) {
     return file.environment().isEmpty() ? name : name + "-" + file.environment();
   }
 
-  /** Returns the page with each object for each cluster. */
+  /** Returns the page with its example objects repeated for each cluster. */
   String fill(String page) {
     return BLOCK
         .matcher(page)
@@ -121,7 +124,7 @@ record GitOpsPage(GitCheckout checkout, List<Cluster> clusters) {
             .collect(Collectors.joining("---\n"));
   }
 
-  /** A name in Kubernetes has lower-case letters, digits, hyphens and dots. */
+  /** Converts text to a valid Kubernetes name: lower-case letters, digits, hyphens and dots. */
   private static String objectName(String text) {
     String name = text.toLowerCase(Locale.ROOT).replaceAll("[^a-z0-9.-]+", "-");
     String trimmed = name.replaceAll("^[^a-z0-9]+|[^a-z0-9]+$", "");

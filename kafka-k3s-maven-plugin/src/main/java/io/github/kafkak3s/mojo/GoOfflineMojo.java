@@ -16,23 +16,23 @@ import org.apache.maven.plugins.annotations.Parameter;
 import org.eclipse.aether.RepositorySystem;
 
 /**
- * Fetches the Kafka releases that {@code start}, {@code run} and {@code rehearse} run into the
- * local repository, so that they work with {@code mvn -o}: those of every environment of
- * kafka.yaml, in every module, or those of any directory of manifests. What other plugins need is
- * fetched by {@code dependency:go-offline}.
+ * Downloads the Kafka releases that {@code start}, {@code run} and {@code rehearse} need into the
+ * local repository, so that these goals work with {@code mvn -o}. Covers every environment of
+ * kafka.yaml in every module, or a directory of manifests. Use {@code dependency:go-offline} for
+ * the dependencies of other plugins.
  */
 @Mojo(name = "go-offline", requiresProject = false, threadSafe = true)
 public final class GoOfflineMojo extends AbstractGoalMojo {
   @Inject
   private RepositorySystem repositorySystem;
 
-  /** A directory of manifests to fetch for instead of kafka.yaml, or one file. */
+  /** A manifest file or a directory of manifests to use instead of kafka.yaml. */
   @Parameter(property = "kafka-k3s.manifests")
   private File manifests;
 
   /**
-   * The file that describes the clusters, relative to the project. Default: {@code kafka.yaml}; a
-   * project without one is skipped, but a file that is named here must exist.
+   * The file that describes the clusters, relative to the project. Default: {@code kafka.yaml}. A
+   * project without the default file is skipped, but a file that is set explicitly must exist.
    */
   @Parameter(property = "kafka-k3s.file")
   private File file;

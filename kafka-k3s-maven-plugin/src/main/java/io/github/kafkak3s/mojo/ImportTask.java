@@ -25,14 +25,14 @@ import java.util.stream.Collectors;
 import org.apache.maven.plugin.MojoFailureException;
 import org.apache.maven.plugin.logging.Log;
 
-/** Makes a kafka.yaml from existing manifests. */
+/** Creates a kafka.yaml from existing manifests. */
 final class ImportTask {
   private final Log log;
   private final ProjectPaths paths;
   private final Path file;
   private final OptionCatalogues catalogues = new OptionCatalogues();
 
-  /** Begins for a file that is not there yet. */
+  /** Creates a task for a kafka.yaml that does not exist yet. */
   ImportTask(Log log, ProjectPaths paths, Path file) {
     this.log = log;
     this.paths = paths;
@@ -40,10 +40,10 @@ final class ImportTask {
   }
 
   /**
-   * Returns the text of kafka.yaml for the cluster of manifests, and logs what is to be corrected
-   * by hand.
+   * Returns the kafka.yaml content for a cluster in the manifests, and logs the errors that need a
+   * manual fix.
    *
-   * @param name the cluster's name; null where there is only one
+   * @param name the cluster name, or null if there is only one cluster
    */
   String text(Path manifests, String name) throws MojoFailureException {
     Found found = read(manifests);
@@ -52,15 +52,15 @@ final class ImportTask {
     String text = text(cluster, manifests);
     judge().apply(text).stream()
         .filter(finding -> finding.severity() == Severity.ERROR)
-        .forEach(finding -> log.warn("To be corrected by hand: " + finding));
+        .forEach(finding -> log.warn("Fix manually: " + finding));
     return text;
   }
 
   /**
-   * What manifests hold.
+   * The result of reading manifests.
    *
    * @param clusters the Kafka clusters, in order
-   * @param faults what could not be read
+   * @param faults the findings about unreadable input
    */
   record Found(List<ForeignCluster> clusters, List<Finding> faults) {}
 
@@ -71,7 +71,7 @@ final class ImportTask {
     for (ManifestSet set : Manifests.read(manifests, paths.name(manifests), faults)) {
       for (ForeignCluster cluster :
           ClusterImport.clusters(ManifestModel.of(set, LintContext.NONE, catalogues))) {
-        // Overlays have the same resource, that of their base.
+        // Overlays share the resource of their base, so identify them by directory.
         clusters.add(set.kustomizations().isEmpty() ? cluster : cluster.in(set.directory()));
       }
     }
@@ -79,9 +79,9 @@ final class ImportTask {
   }
 
   /**
-   * Returns the cluster to write.
+   * Selects the cluster to import.
    *
-   * @param name its name, with its namespace before a slash or without; null for the only one
+   * @param name {@code name} or {@code namespace/name}, or null if there is only one cluster
    */
   private ForeignCluster choose(Found found, Path manifests, String name)
       throws MojoFailureException {
@@ -101,8 +101,8 @@ final class ImportTask {
     if (found.clusters().isEmpty()) {
       throw new MojoFailureException("kafka-k3s.manifests: " + paths.shown(manifests)
           + " has neither a pod that runs Kafka nor a Kafka resource of Strimzi with its node pools."
-          + " Convert charts (helm template) and compose files (kompose convert) first, and write"
-          + " replicas: 0 as it was");
+          + " Convert charts (helm template) and compose files (kompose convert) first, and set"
+          + " replicas: 0 back to its original value");
     }
     List<ForeignCluster> choice = named.isEmpty() ? found.clusters() : named;
     boolean isByName =
@@ -123,7 +123,7 @@ final class ImportTask {
         + (isByName ? "-Dkafka-k3s.name:" : "-Dkafka-k3s.manifests:") + all);
   }
 
-  /** Returns the text of kafka.yaml for one of the clusters. */
+  /** Returns the kafka.yaml content for the given cluster. */
   String text(ForeignCluster cluster, Path manifests) {
     String how = cluster.reusesDisks()
         ? ": it reuses the disks of that cluster; follow docs/taking-over-disks.md. For a new"
@@ -136,7 +136,9 @@ final class ImportTask {
     return new ClusterImport(judge(), this::compiled).text(cluster, head);
   }
 
-  /** Returns what compiler and lint say of any text, as if it stood in the file. */
+  /**
+   * Returns a function that compiles and lints the given text as if it were the target kafka.yaml.
+   */
   Function<String, List<Finding>> judge() {
     LintOptions options =
         LintOptions.withoutReports(Optional.empty(), Optional.empty(), Optional.empty());

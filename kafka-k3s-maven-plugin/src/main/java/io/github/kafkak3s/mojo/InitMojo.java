@@ -19,9 +19,10 @@ import org.apache.maven.plugins.annotations.Parameter;
 import org.apache.maven.project.MavenProject;
 
 /**
- * Writes a commented starter kafka.yaml with a random cluster id, or imports existing manifests;
- * and beside it the JSON Schema with which editors complete and check it. Then prints what to add
- * to the POM. Overwrites nothing. Needs no project.
+ * Creates a kafka.yaml: either a commented starter file with a random cluster id, or an import of
+ * existing manifests. Also writes the JSON Schema that editors use for completion and validation,
+ * and prints the POM configuration to add. Never overwrites files. Does not require a Maven
+ * project.
  */
 @Mojo(name = "init", requiresProject = false, aggregator = true, threadSafe = true)
 public final class InitMojo extends AbstractGoalMojo {
@@ -30,19 +31,19 @@ public final class InitMojo extends AbstractGoalMojo {
   private File file;
 
   /**
-   * The name of the cluster and of its namespace: lower-case letters, digits and hyphens. Default:
-   * the project's artifactId, without a project the name of the directory; {@code kafka} where that
-   * is not a valid name. With {@code kafka-k3s.manifests}, the cluster to import if there are
-   * several: {@code prod/kafka}.
+   * The name of the cluster and its namespace, using lower-case letters, digits and hyphens.
+   * Default: the project's artifactId, or the directory name if there is no project, or {@code
+   * kafka} if that name is invalid. With {@code kafka-k3s.manifests}, selects the cluster to import
+   * if there are several, for example {@code prod/kafka}.
    */
   @Parameter(property = "kafka-k3s.name")
   private String name;
 
   /**
-   * Manifests to import, a directory or one file: written by hand, rendered ({@code helm template})
-   * or exported ({@code kubectl get -o yaml}), or a {@code Kafka} of Strimzi with its node pools,
-   * topics and users. Comments in kafka.yaml say what was corrected and what has no counterpart.
-   * Passwords and keys are never copied.
+   * A manifest file or a directory of manifests to import. They can be hand-written, rendered
+   * ({@code helm template}) or exported ({@code kubectl get -o yaml}), or a Strimzi {@code Kafka}
+   * resource with its node pools, topics and users. Comments in kafka.yaml list the settings that
+   * were corrected or have no equivalent. Passwords and keys are never copied.
    */
   @Parameter(property = "kafka-k3s.manifests")
   private File manifests;
@@ -75,7 +76,7 @@ public final class InitMojo extends AbstractGoalMojo {
       if (newSchema) {
         write(schema, LanguageSchema.json());
       }
-      // Last, so that an existing kafka.yaml is a complete result.
+      // Write kafka.yaml last, so that its presence means init completed.
       write(target, text);
       getLog()
           .info("Wrote " + paths.shown(target) + (newSchema ? " and " + paths.shown(schema) : ""));
@@ -101,9 +102,7 @@ public final class InitMojo extends AbstractGoalMojo {
     return StarterFile.isUsable(proposal) ? proposal : StarterFile.DEFAULT_NAME;
   }
 
-  /**
-   * Writes beside the target and renames without replacing: a file is there whole, or not at all.
-   */
+  /** Creates the file atomically, and fails if it already exists. */
   private static void write(Path target, String text) throws IOException {
     Path beside = target.resolveSibling("." + target.getFileName() + ".kafka-k3s-tmp");
     try {
@@ -114,7 +113,7 @@ public final class InitMojo extends AbstractGoalMojo {
     }
   }
 
-  /** Returns what to run next for the file that was written, and what to add to the POM. */
+  /** Returns the next command to run and the plugin configuration to add to the POM. */
   private String nextSteps(String written) {
     MavenProject project = module().project();
     MojoExecution execution = module().execution();
@@ -127,7 +126,7 @@ public final class InitMojo extends AbstractGoalMojo {
     String where = project.getFile() == null
         ? "a pom.xml (packaging pom will do)"
         : project.getFile().getName();
-    // Two lines: editors format them.
+    // Keep the XML on two lines; editors can reformat it.
     return """
         %s
         To check the manifests in every build, add this to <build><plugins> of %s:

@@ -34,11 +34,12 @@ import org.eclipse.aether.resolution.DependencyResolutionException;
 import org.eclipse.aether.resolution.DependencyResult;
 
 /**
- * Finds a Kafka release in the repositories of the build, as a dependency would be: mirrors,
- * credentials, cache and {@code -o} are Maven's own.
+ * Resolves a Kafka release from the build's repositories like any other dependency, so Maven's
+ * mirrors, credentials, cache and {@code -o} apply.
  *
- * @param repositories those of the project; without a project those of the settings
- * @param fetch the command that fetches beforehand what this resolves
+ * @param repositories the project's repositories, or the repositories from settings.xml if there is
+ * no project
+ * @param fetch the {@code go-offline} command that downloads the release in advance
  */
 record KafkaJarsResolver(
     RepositorySystem system,
@@ -47,20 +48,26 @@ record KafkaJarsResolver(
     String fetch) {
   private static final String SCOPE = "runtime";
 
-  /** Where archives of classes are kept in the local repository; they are good for its jars. */
+  /**
+   * The directory for class data sharing archives. It is in the local repository because the
+   * archives are only valid for its jars.
+   */
   private static final String ARCHIVES = ".cache/kafka-k3s";
 
-  /** Of Kafka 4.0's distribution; its POM does not name it, those of later releases do. */
+  /**
+   * The Log4j version in the Kafka 4.0 distribution. Unlike later releases, its POM does not
+   * declare it.
+   */
   private static final String LOG4J_OF_4_0 = "2.24.3";
 
-  /** Of Kafka 3.9's distribution. */
+  /** The SLF4J version in the Kafka 3.9 distribution. */
   private static final String SLF4J_OF_3_9 = "1.7.36";
 
-  /** What a URL may hold before its host. */
+  /** Matches the credentials in a URL. */
   private static final Pattern CREDENTIALS = Pattern.compile("(?<=://)[^/@\\s]*@");
 
   KafkaJarsResolver {
-    // Maven passes over a POM that it cannot read, and all that it asks for would be missing.
+    // By default Maven ignores an unreadable POM, which would silently drop its dependencies.
     DefaultRepositorySystemSession strict = new DefaultRepositorySystemSession(session);
     strict.setArtifactDescriptorPolicy((of, request) -> ArtifactDescriptorPolicy.STRICT);
     session = strict;
@@ -68,10 +75,10 @@ record KafkaJarsResolver(
   }
 
   /**
-   * Makes one for a module.
+   * Creates a resolver for a module.
    *
-   * @param file the kafka.yaml that a goal was told to read; null for the module's own
-   * @param manifests the manifests that it was told to read; null for none
+   * @param file the configured kafka.yaml, or null for the default
+   * @param manifests the configured manifests, or null if there are none
    */
   static KafkaJarsResolver of(
       RepositorySystem system, BuildModule module, File file, File manifests) {
@@ -90,10 +97,10 @@ record KafkaJarsResolver(
   }
 
   /**
-   * Returns a release, or where a patch release that this plugin does not know yet cannot be had,
-   * the last one known of its line.
+   * Resolves a release. If a patch release that is unknown to this plugin is unavailable, falls
+   * back to the latest known patch of the same minor version.
    *
-   * @throws MojoExecutionException where neither can be had
+   * @throws MojoExecutionException if neither release is available
    */
   KafkaJars resolve(KafkaRelease release, Log log) throws MojoExecutionException {
     try {
@@ -115,11 +122,11 @@ record KafkaJarsResolver(
   }
 
   /**
-   * Returns a release with what it needs and the log backend of its own distribution, so that the
-   * logging configuration of a bundle is read for real.
+   * Resolves a release with its dependencies and the logging backend of its distribution, so that
+   * the bundle's logging configuration takes effect.
    *
-   * @throws MojoExecutionException where something of it cannot be had; the message says what, and
-   *     what to do
+   * @throws MojoExecutionException if an artifact is unavailable; the message names it and suggests
+   * a fix
    */
   KafkaJars resolve(KafkaRelease release) throws MojoExecutionException {
     Artifact kafka = new DefaultArtifact("org.apache.kafka:kafka_2.13:" + release.version());
@@ -135,7 +142,8 @@ record KafkaJarsResolver(
       return new KafkaJars(release, jars, ownClasses(), Optional.of(repository.resolve(ARCHIVES)));
     } catch (DependencyCollectionException | DependencyResolutionException e) {
       MojoExecutionException failure = new MojoExecutionException(message(release, kafka, e));
-      // Of a cause Maven would append the message, credentials and all, to the command in ours.
+      // Not a cause: Maven would append its message, including credentials, to our suggested
+      // command.
       failure.addSuppressed(e);
       throw failure;
     }
@@ -213,7 +221,7 @@ record KafkaJarsResolver(
     return Optional.empty();
   }
 
-  /** Returns the first line of the deepest cause that says something. */
+  /** Returns the first line of the deepest cause that has a message. */
   private static String reason(Throwable failure) {
     String reason = failure.toString();
     for (Throwable each = failure; each != null; each = each.getCause()) {

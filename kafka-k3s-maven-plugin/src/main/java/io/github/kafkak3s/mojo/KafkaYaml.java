@@ -13,27 +13,27 @@ import org.apache.maven.model.Plugin;
 import org.apache.maven.project.MavenProject;
 import org.codehaus.plexus.util.xml.Xpp3Dom;
 
-/** Decides whether a project without a kafka.yaml is a mistake. */
+/** Decides whether a missing kafka.yaml is an error. */
 final class KafkaYaml {
-  /** The name at the default place, the project's directory. */
+  /** The default file name, relative to the project directory. */
   static final String NAME = "kafka.yaml";
 
   private KafkaYaml() {}
 
   /**
-   * Returns whether there is anything at a path: also a directory, an unreadable file or a dangling
-   * link, which are mistakes rather than absent files.
+   * Returns whether anything exists at a path. Directories, unreadable files and dangling links
+   * count, so that they are reported as errors instead of being skipped.
    */
   static boolean exists(Path file) {
     return Files.exists(file, LinkOption.NOFOLLOW_LINKS);
   }
 
   /**
-   * Reports a missing file at the default path. No finding means that this module needs none: a
-   * call at the root of a build runs in all modules.
+   * Reports that kafka.yaml is missing from the default path. Reports nothing if this module does
+   * not need the file, because a goal invoked at the root runs in all modules.
    *
    * @param outputName the output directory, relative to the project
-   * @param hasBundles whether it contains generated files
+   * @param hasBundles whether the output directory contains generated files
    */
   static void reportMissing(
       BuildModule module, String outputName, boolean hasBundles, Findings findings) {
@@ -55,7 +55,10 @@ final class KafkaYaml {
     }
   }
 
-  /** Returns whether the build has all modules: a module built alone tells nothing about others. */
+  /**
+   * Returns whether the build includes all modules. If a module is built alone, another module may
+   * have the kafka.yaml.
+   */
   private static boolean isWhole(BuildModule module) {
     List<MavenProject> projects = module.session().getAllProjects();
     return module.isCalled()

@@ -34,14 +34,14 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 
-/** What kafka.yaml says to the lint. */
+/** Derives the lint context, settings and source locations from kafka.yaml. */
 final class LintContexts {
   private static final String MANAGED_BY = "app.kubernetes.io/managed-by";
   private static final String OURS = "kafka-k3s";
 
   private LintContexts() {}
 
-  /** Returns what a bundle is for, as its kafka.yaml says. */
+  /** Returns the target cluster, Secrets and guarantees that kafka.yaml declares for a bundle. */
   static LintContext of(KafkaFile file) {
     KafkaSpec spec = file.spec();
     TargetSpec target = spec.given(KafkaSpec.TARGET).orElse(null);
@@ -115,7 +115,7 @@ final class LintContexts {
         host.value(TargetSpec.K3sNode.SCHEDULABLE));
   }
 
-  /** Returns the decisions about rules, and which infos lead to no change. */
+  /** Returns the rule overrides, the failure threshold and the info findings to ignore. */
   static LintSettings settings(KafkaSpec spec) {
     LintSpec lint = spec.value(KafkaSpec.LINT);
     Map<String, LintSettings.Decision> rules = new LinkedHashMap<>();
@@ -132,24 +132,24 @@ final class LintContexts {
   }
 
   private static Set<String> ignoredInfos(KafkaSpec spec) {
-    // docs/lint.md says that any pod may connect; a listener for others is a warning.
+    // docs/lint.md documents that any pod may connect. External listeners get a separate warning.
     Set<String> ignoredInfos = new HashSet<>(Set.of("KK8001"));
     if (spec.find(KafkaSpec.IMAGE).isEmpty()) {
       ignoredInfos.add("KK9001");
     }
     if (spec.value(KafkaSpec.PATCHES).isEmpty()
         && spec.value(KafkaSpec.EXTRA_MANIFESTS).isEmpty()) {
-      // The only helper is the exporter, whose image we pin as Kafka's: by its release.
+      // The only other image is the exporter's, which is pinned by version like the Kafka image.
       ignoredInfos.add("KK9002");
     }
     return ignoredInfos;
   }
 
   /**
-   * Returns where the values of a bundle are written: in kafka.yaml those of its own objects, in
-   * their own files those of extra manifests.
+   * Returns a mapping from manifest values to their source: kafka.yaml for generated objects, and
+   * the original file for extra manifests.
    *
-   * @param output how the user knows the output directory
+   * @param output the output directory, relative to the project
    */
   static Origin origin(Compilation compilation, Bundle bundle, String output) {
     SourceMap origins = new SourceMap(compilation.files().get(bundle.directory()));
@@ -158,7 +158,7 @@ final class LintContexts {
       String source = compilation.copies().get(object.file().substring(output.length() + 1));
       if (source != null) {
         Place place = value.place();
-        // Our header is the first line of the copy.
+        // The copy has the generated header as an extra first line.
         int line = Math.max(1, place.line() - 1);
         return Optional.of(
             new Origin.Source(new Place(source, line, place.column(), place.pointer()), false));
@@ -173,7 +173,7 @@ final class LintContexts {
     };
   }
 
-  /** Returns the severity of this name; kafka.yaml also knows {@code off} and {@code never}. */
+  /** Returns the severity with the same name, or empty for {@code off} and {@code never}. */
   private static Optional<Severity> severity(Enum<?> said) {
     for (Severity severity : Severity.values()) {
       if (severity.name().equals(said.name())) {

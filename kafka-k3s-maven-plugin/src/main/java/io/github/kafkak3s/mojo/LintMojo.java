@@ -20,9 +20,9 @@ import org.apache.maven.plugins.annotations.Mojo;
 import org.apache.maven.plugins.annotations.Parameter;
 
 /**
- * Checks the manifests that kafka.yaml compiles to, or any directory of Kubernetes manifests. Fails
- * on errors, and if the committed manifests are stale. Writes reports only. Needs no project if
- * {@code manifests} is set.
+ * Checks the manifests compiled from kafka.yaml, or any directory of Kubernetes manifests. Fails if
+ * it finds errors or if the committed manifests are out of date. Writes only reports. Does not
+ * require a Maven project if {@code manifests} is set.
  */
 @Mojo(
     name = "lint",
@@ -35,31 +35,32 @@ public final class LintMojo extends AbstractLintMojo {
   private boolean updateBaseline;
 
   /**
-   * Fixes kafka.yaml first, where a single edit resolves a finding: removes suppressions and
-   * options that do nothing, and sets values of which only one is right. Shows each edit; keeps the
-   * rest of the file as it is.
+   * Before linting, fixes the findings in kafka.yaml that a single edit resolves. Removes
+   * suppressions and settings that have no effect, and corrects settings that have only one valid
+   * value. Prints each edit and leaves the rest of the file unchanged.
    */
   @Parameter(property = "kafka-k3s.fix", defaultValue = "false")
   private boolean fix;
 
   /**
-   * Shows every finding with its details, infos too, and the smallest failures that stop each
-   * cluster. Otherwise most findings take one line where there are many, and infos are counted.
+   * Prints every finding in full, including infos, and the smallest sets of failures that stop each
+   * cluster. Otherwise infos are only counted, and most findings are shortened to one line if there
+   * are many.
    */
   @Parameter(property = "kafka-k3s.details", defaultValue = "false")
   private boolean details;
 
   /**
-   * The reports to write, separated by commas: {@code checkstyle}, {@code gitlab}, {@code json},
-   * {@code junit}, {@code sarif}; {@code none} for none. Default: all of them.
+   * Comma-separated report formats to write: {@code checkstyle}, {@code gitlab}, {@code json},
+   * {@code junit}, {@code sarif}, or {@code none}. Default: all formats.
    */
   @Parameter(property = "kafka-k3s.formats")
   private Set<String> formats;
 
   /**
-   * Where reports are written; in a build of several modules each has a directory in it, unless it
-   * is inside of that module. Default: {@code kafka-k3s} in the project's build directory; without
-   * a project in {@code target}.
+   * The directory for reports. In a multi-module build, each module gets a subdirectory unless the
+   * directory is inside that module. Default: {@code kafka-k3s} in the project's build directory,
+   * or in {@code target} if there is no project.
    */
   @Parameter(property = "kafka-k3s.reportDirectory")
   private File reportDirectory;
@@ -107,7 +108,10 @@ public final class LintMojo extends AbstractLintMojo {
     call.ifPresent(RepeatedCall::remember);
   }
 
-  /** Asks about a lint that writes nothing but reports, and speaks to the console alone. */
+  /**
+   * Returns the cache entry for this run. Returns empty if the run edits files other than reports
+   * or prints GitHub annotations.
+   */
   private Optional<RepeatedCall> repeated(CompileStep step, LintOptions options) {
     if (fix || updateBaseline || "true".equals(System.getenv("GITHUB_ACTIONS"))) {
       return Optional.empty();
@@ -118,12 +122,12 @@ public final class LintMojo extends AbstractLintMojo {
           : "";
       return RepeatedCall.of(step, List.of(options, known), () -> states(options));
     } catch (IOException e) {
-      // The lint itself says so.
+      // The uncached lint run reports this error.
       return Optional.empty();
     }
   }
 
-  /** Returns what changes with the reports: their sizes and when they were written. */
+  /** Returns the sizes and modification times of the reports, to detect changes to them. */
   private static String states(LintOptions options) {
     StringBuilder text = new StringBuilder();
     for (ReportFormat format : options.formats()) {
@@ -158,7 +162,7 @@ public final class LintMojo extends AbstractLintMojo {
         details);
   }
 
-  /** One module may have several lints, each with a report of its own. */
+  /** Returns a label that distinguishes this run's reports from other lint runs in the module. */
   private String subject(ProjectPaths paths) {
     if (manifests != null) {
       return "manifests=" + paths.name(manifests.toPath());

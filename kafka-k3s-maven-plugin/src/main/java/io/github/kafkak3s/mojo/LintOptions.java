@@ -10,16 +10,16 @@ import java.util.Optional;
 /**
  * The parameters of {@code lint}.
  *
- * @param hosts the hosts, where they are given
- * @param failOn the lowest severity that fails the build, where it is given: empty inside where
- *     nothing does
- * @param baseline the file of the baseline
- * @param updateBaseline whether the baseline is written anew
- * @param formats the reports to write
- * @param reports where they are written
- * @param subject what is checked of the project: empty for all of its kafka.yaml, else as in
- *     {@code manifests=k8s}
- * @param details whether the console shows all that is known
+ * @param hosts the Kubernetes nodes, if set
+ * @param failOn the lowest severity that fails the build, if set; the inner value is empty for
+ * {@code never}
+ * @param baseline the baseline file
+ * @param updateBaseline whether to rewrite the baseline
+ * @param formats the report formats to write
+ * @param reports the report directory
+ * @param subject the lint input, such as {@code manifests=k8s}; empty for the whole default
+ * kafka.yaml
+ * @param details whether to print full details on the console
  */
 record LintOptions(
     Optional<List<KubernetesNode>> hosts,
@@ -30,18 +30,20 @@ record LintOptions(
     Path reports,
     String subject,
     boolean details) {
-  /** Returns all of them; what Java makes of a record takes longer than a repeated lint may. */
+  /**
+   * Written by hand because the generated method takes too long to bootstrap for a cached lint run.
+   */
   @Override
   public String toString() {
     return List.of(hosts, failOn, baseline, updateBaseline, formats, reports, subject, details)
         .toString();
   }
 
-  /** The options of a lint that refuses errors before something is written: no reports. */
+  /** The options for the lint run in {@code generate}: fail on errors and write no reports. */
   static final LintOptions OF_GENERATE =
       withoutReports(Optional.empty(), Optional.of(Optional.of(Severity.ERROR)), Optional.empty());
 
-  /** Returns the options of a lint that writes no reports. */
+  /** Returns options that write no reports. */
   static LintOptions withoutReports(
       Optional<List<KubernetesNode>> hosts,
       Optional<Optional<Severity>> failOn,

@@ -23,9 +23,9 @@ import org.apache.maven.plugin.MojoFailureException;
 import org.apache.maven.plugin.logging.Log;
 
 /**
- * Reports a lint: to people on the console, to machines in files, to GitHub on its runners.
+ * Outputs lint results to the console, to report files and as GitHub Actions annotations.
  *
- * @param texts those that were linted, by the names of their files
+ * @param texts the contents of the linted files, keyed by file name
  */
 record LintOutput(BuildModule module, LintOptions options, Map<String, String> texts) {
   private static final int MAX_PROOFS = 4;
@@ -51,13 +51,13 @@ record LintOutput(BuildModule module, LintOptions options, Map<String, String> t
   }
 
   /**
-   * Prints findings, and fails where the report says so.
+   * Prints findings, and fails if the report is a failure.
    *
-   * @param report all that was found
-   * @param shown what of it is printed
-   * @param subject what was linted
-   * @param isSuppressible whether findings can be suppressed; those that keep kafka.yaml from
-   *     compiling cannot
+   * @param report all findings
+   * @param shown the findings to print
+   * @param subject the name of the linted input
+   * @param isSuppressible whether the findings can be suppressed; false for compile errors in
+   * kafka.yaml
    */
   void print(LintReport report, LintReport shown, String subject, boolean isSuppressible)
       throws MojoFailureException {
@@ -69,7 +69,7 @@ record LintOutput(BuildModule module, LintOptions options, Map<String, String> t
         .lines()
         .forEach(line -> Console.print(log, line.severity(), module.callable(line.text())));
     if ("true".equals(System.getenv("GITHUB_ACTIONS"))) {
-      // Commands are read from whole lines.
+      // GitHub only recognizes commands on lines without a log prefix.
       GitHubCommands.lines(shown, tool()).forEach(Console.stdout()::println);
     }
     Optional<String> explanation = Console.explanation(console.first().stream(), module);
@@ -105,14 +105,14 @@ record LintOutput(BuildModule module, LintOptions options, Map<String, String> t
   private void printProofs(List<Proof> proofs, String prefix, Log log) {
     Set<String> printed = new HashSet<>();
     for (Proof proof : proofs) {
-      // Environments have clusters of one name.
+      // Prefix the directory, because clusters in different environments can share a name.
       boolean isAlone = proofs.size() == 1 && !FileNames.isKustomization(proof.file());
       int end = isAlone ? -1 : proof.file().lastIndexOf('/');
       String where = end < 0 ? "" : prefix + proof.file().substring(0, end) + ": ";
       String condition = ProofText.condition(proof);
       List<String> lines = ProofText.lines(proof);
       String first = Texts.visible(where) + lines.get(0);
-      // An overlay and its base may have the same one.
+      // An overlay and its base can produce the same proof.
       if (printed.add(first)) {
         log.info(first + (printed.add(condition) ? condition : ""));
         lines.subList(1, options.details() ? lines.size() : 1).forEach(log::info);

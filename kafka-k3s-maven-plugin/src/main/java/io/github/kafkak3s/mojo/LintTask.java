@@ -26,7 +26,7 @@ import java.util.Set;
 import org.apache.maven.plugin.MojoExecutionException;
 import org.apache.maven.plugin.MojoFailureException;
 
-/** One lint as its user sees it: of one kafka.yaml, or of one directory of manifests. */
+/** A single lint run over a kafka.yaml or a directory of manifests, including its output. */
 final class LintTask {
   private final BuildModule module;
   private final LintOptions options;
@@ -34,10 +34,11 @@ final class LintTask {
   private final BundleLint lint;
 
   /**
-   * Begins a lint by every rule.
+   * Starts a lint run with all rules.
    *
-   * @param isRehearsal whether brokers are started next: then only errors are shown, and no proofs
-   * @throws MojoFailureException where the baseline cannot be read
+   * @param isRehearsal whether brokers are started afterwards; if so, only errors are printed and
+   * no proofs are computed
+   * @throws MojoFailureException if the baseline cannot be read
    */
   LintTask(BuildModule module, LintOptions options, boolean isRehearsal)
       throws MojoFailureException {
@@ -60,7 +61,10 @@ final class LintTask {
     return Baseline.parse(paths.name(file), read(file), nameFrom(file));
   }
 
-  /** Returns what tells this lint from others that share its baseline: the way from there. */
+  /**
+   * Returns this run's key in a shared baseline: the module's path relative to the baseline file,
+   * followed by the lint subject.
+   */
   private String nameFrom(Path file) {
     Path directory = file.toAbsolutePath().normalize().getParent();
     String module = ProjectPaths.relative(directory, this.module.paths().base());
@@ -100,7 +104,9 @@ final class LintTask {
     output.print(report, report, step.shownFile(), false);
   }
 
-  /** Lints what a kafka.yaml compiles to, and whether that is what is committed. */
+  /**
+   * Lints the manifests compiled from a kafka.yaml, and checks that the committed manifests match.
+   */
   void lintCommitted(CompileStep step, Compilation compilation, Findings said)
       throws MojoExecutionException, MojoFailureException {
     Findings changes = new Findings();
@@ -111,7 +117,7 @@ final class LintTask {
     Place file = Place.ofFile(step.fileName());
     for (Finding change : changes.sorted()) {
       if (change.rule().equals(TransitionRules.MIN_ISR_CHANGE_IGNORED)) {
-        // It is reported where the change is made.
+        // Report the finding in kafka.yaml, where the user made the change.
         Related committed = new Related(change.place(), "the committed value");
         lint.add(List.of(change.at(file, List.of(committed))), settings);
       }
@@ -135,7 +141,7 @@ final class LintTask {
     finish(settings, step.shownFile(), step.isWhole());
   }
 
-  /** Lints what a kafka.yaml compiles to, whatever is committed. */
+  /** Lints the manifests compiled from a kafka.yaml, ignoring the committed manifests. */
   void lintUncommitted(CompileStep step, Compilation compilation)
       throws MojoExecutionException, MojoFailureException {
     LintSettings settings = lint.lint(step.fileName(), step.outputName(), compilation, Map.of());
@@ -146,7 +152,7 @@ final class LintTask {
       throws MojoExecutionException, MojoFailureException {
     if (options.updateBaseline() && options.baseline().isPresent()) {
       Path file = options.baseline().get();
-      // Several modules of a parallel build may share it.
+      // Several modules of a parallel build may share the baseline file.
       synchronized (module.session().getRequest()) {
         String before = Files.exists(file) ? read(file) : "";
         write(file, lint.run().baselineText(before, nameFrom(file)), "");
@@ -163,9 +169,9 @@ final class LintTask {
   }
 
   /**
-   * Writes a text, its directory made where it is absent.
+   * Writes a text file, creating its parent directories if necessary.
    *
-   * @param help the end of the message where that fails: what else can be done, or nothing
+   * @param help advice to append to the error message if writing fails; may be empty
    */
   static void write(Path file, String text, String help) throws MojoExecutionException {
     try {

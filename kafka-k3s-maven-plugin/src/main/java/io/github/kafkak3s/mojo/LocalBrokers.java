@@ -16,10 +16,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.stream.Collectors;
 import org.apache.maven.plugin.logging.Log;
 
-/**
- * Brokers that serve on this machine until they are closed; pods that exit or are killed by a test
- * are restarted.
- */
+/** Local brokers that run until closed. Pods that exit or are killed by a test are restarted. */
 final class LocalBrokers implements AutoCloseable {
   private static final long START_POLL_MILLIS = 100;
   private static final long POLL_MILLIS = 200;
@@ -44,14 +41,15 @@ final class LocalBrokers implements AutoCloseable {
   }
 
   /**
-   * Starts the pods of a prepared cluster, waits until each of them is ready and creates what is
-   * declared. Where that fails, all are stopped.
+   * Starts the pods of a prepared cluster, waits until all are ready, and creates the declared
+   * topics and users. Stops all pods if any step fails.
    *
-   * @param bundle what the cluster is made of
-   * @param directory where files for tests are written, the cluster's own
-   * @param timeout how long is waited
-   * @param restarts whether a pod that exits is restarted, as a kubelet does
-   * @throws LocalException where a pod is not ready in time, with the errors of its log
+   * @param bundle the cluster's manifests
+   * @param directory the cluster's directory, where the files for tests are written
+   * @param timeout the maximum time to wait
+   * @param restarts whether to restart pods that exit, as the kubelet does
+   * @throws LocalException if a pod exits or is not ready in time; the message includes errors from
+   * its log
    */
   static LocalBrokers start(
       ManifestModel bundle,
@@ -138,7 +136,7 @@ final class LocalBrokers implements AutoCloseable {
         Thread.sleep(POLL_MILLIS);
       }
     } catch (InterruptedException e) {
-      // Closed: the thread ends.
+      // Interrupted by close().
       return;
     } catch (IOException e) {
       if (!cluster.isRemoved()) {
@@ -148,7 +146,7 @@ final class LocalBrokers implements AutoCloseable {
     }
     log.warn(
         "The brokers' files were deleted while they were running, perhaps by mvn clean: stopping them");
-    // What they still write would get in the way of the next build.
+    // Files that the brokers keep writing would interfere with the next build.
     cluster.close();
   }
 
@@ -165,12 +163,12 @@ final class LocalBrokers implements AutoCloseable {
     }
   }
 
-  /** Returns the cluster, which is closed too when its files are deleted. */
+  /** Returns the cluster. It is closed automatically if its files are deleted. */
   LocalCluster cluster() {
     return cluster;
   }
 
-  /** Stops all pods; once is enough. */
+  /** Stops all pods. Calling this method again has no effect. */
   @Override
   public void close() {
     stopSupervising();

@@ -18,17 +18,17 @@ import java.util.ArrayList;
 import java.util.Optional;
 
 /**
- * The Secrets of one cluster on this computer.
+ * The local copy of one cluster's Secrets.
  *
- * @param path their directory
- * @param committed what Git has of the cluster's authority
+ * @param path the directory that contains the Secrets
+ * @param committed the information about the cluster's CA that is committed to Git
  */
 record LocalSecrets(BuildModule module, Cluster cluster, Path path, CommittedAuthority committed) {
   /**
-   * Finds those of a bundle.
+   * Locates the Secrets of a bundle.
    *
-   * @param named the parameter {@code secretsDirectory} of the module; null for the default
-   * @return empty where the cluster has no TLS, and needs none
+   * @param named the module's {@code secretsDirectory} parameter, or null for the default
+   * @return empty if the cluster has no TLS and therefore needs no Secrets
    */
   static Optional<LocalSecrets> of(
       CompileStep step, Compilation compilation, Bundle bundle, File named) {
@@ -41,7 +41,7 @@ record LocalSecrets(BuildModule module, Cluster cluster, Path path, CommittedAut
             CommittedAuthority.of(cluster, bundle, step.outputDirectory())));
   }
 
-  /** Returns what a file means, apart from the defaults of what is committed. */
+  /** Resolves a kafka.yaml with the newest defaults, ignoring the committed manifests. */
   static Optional<Cluster> cluster(KafkaFile source) {
     return ClusterResolver.resolve(
         source, Defaults.NEWEST, new OptionCatalogues(), new Findings(), new ArrayList<>());
@@ -52,7 +52,7 @@ record LocalSecrets(BuildModule module, Cluster cluster, Path path, CommittedAut
       return module.buildDirectory().resolve("secrets").resolve(cluster.directory());
     }
     ProjectPaths paths = module.paths();
-    // Called at the root, 0.1.0 wrote there what belongs to a module.
+    // When invoked at the root, version 0.1.0 wrote a module's Secrets relative to the root.
     Path former = paths.root().resolve(paths.name(named.toPath()));
     Path own = module.directoryIn(named).resolve(cluster.directory());
     Path other = module.directoryIn(former.toFile()).resolve(cluster.directory());
@@ -60,27 +60,28 @@ record LocalSecrets(BuildModule module, Cluster cluster, Path path, CommittedAut
   }
 
   /**
-   * Returns their directory.
+   * Returns the Secrets directory.
    *
-   * @param isNew whether the cluster has none in spite of what is committed
+   * @param isNew whether to create new Secrets even though a CA is committed
    */
   SecretDirectory directory(boolean isNew) {
     return new SecretDirectory(path, cluster, isNew ? committed.ofNewSecrets() : committed);
   }
 
-  /** Returns the directory's name on the console. */
+  /** Returns the directory as printed on the console. */
   String displayName() {
     return module.paths().shown(path);
   }
 
   /**
-   * Creates the directory for the Secrets of the running cluster, and returns what fetches them.
+   * Creates the Secrets directory and returns the command that fetches the running cluster's
+   * Secrets into it.
    */
   String prepareFetch() {
     try {
       directory(false).create();
     } catch (IOException e) {
-      // The shell then says the same about the command.
+      // The user sees the same error when running the fetch command.
       module.log().debug(e);
     }
     return fetchCommand();

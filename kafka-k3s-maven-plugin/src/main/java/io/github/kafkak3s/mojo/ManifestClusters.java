@@ -20,7 +20,10 @@ import java.util.List;
 import java.util.Optional;
 import org.apache.maven.plugin.MojoFailureException;
 
-/** The clusters of the manifests at or below a directory, and what else was found there. */
+/**
+ * The Kafka clusters found in a directory tree of manifests, plus details for reporting when there
+ * are none.
+ */
 final class ManifestClusters {
   private static final int MAX_LINES = 10;
 
@@ -34,7 +37,10 @@ final class ManifestClusters {
     this.subject = subject;
   }
 
-  /** Looks for them; what cannot be read has been said by the lint. */
+  /**
+   * Searches a directory for clusters. Ignores unreadable files, which {@code lint} has already
+   * reported.
+   */
   static ManifestClusters of(
       ProjectPaths paths, Path directory, Optional<List<KubernetesNode>> hosts) {
     OptionCatalogues catalogues = new OptionCatalogues();
@@ -48,7 +54,7 @@ final class ManifestClusters {
     return found;
   }
 
-  /** Looks for them, and fails where there is none. */
+  /** Searches a directory for clusters, and fails if there are none. */
   static ManifestClusters required(
       BuildModule module, Path directory, Optional<List<KubernetesNode>> hosts)
       throws MojoFailureException {
@@ -93,14 +99,17 @@ final class ManifestClusters {
     return clusters;
   }
 
-  /** Says which directories have none beside those that have; empty where there are none. */
+  /** Returns a message that lists the directories without a Kafka cluster, if there are any. */
   Optional<String> passedOver() {
     return others.isEmpty()
         ? Optional.empty()
         : Optional.of("Not rehearsed, because no pod there runs Kafka: " + few(others, ", "));
   }
 
-  /** Says that there is none at all, what there is, and what would be one. */
+  /**
+   * Returns the error message for finding no cluster. It lists the workloads found and explains how
+   * Kafka pods are detected.
+   */
   String none() {
     if (files == 0) {
       return subject + " has no manifests: no file in it is named *.yaml, *.yml or *.json";

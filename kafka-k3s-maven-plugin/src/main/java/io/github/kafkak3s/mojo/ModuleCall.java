@@ -6,16 +6,16 @@ import java.util.List;
 import org.apache.maven.project.MavenProject;
 
 /**
- * One of the calls that a goal on the command line stands for. Maven calls a goal that needs no
- * project once, with the parameters of the top-level project; each module, and each kafka.yaml that
- * an execution in its POM names, has parameters of its own.
+ * One per-module invocation of a goal that was run from the command line. Maven runs a goal that
+ * needs no project only once, with the top-level project's parameters. Each module, and each
+ * kafka.yaml configured by an execution in its POM, needs its own invocation and parameters.
  *
- * @param executionId the execution whose configuration counts
+ * @param executionId the execution whose configuration applies
  */
 record ModuleCall(MavenProject project, String executionId) {
   private static final String FILE = "kafka-k3s.file";
 
-  /** Returns the calls that a called goal stands for. */
+  /** Expands a command-line invocation into one invocation per module and kafka.yaml. */
   static List<ModuleCall> of(BuildModule called) {
     String id = called.execution().getExecutionId();
     String file = called.session().getUserProperties().getProperty(FILE);
@@ -26,7 +26,7 @@ record ModuleCall(MavenProject project, String executionId) {
             : id.equals(PomConfiguration.CALLED) || called.of(each).pom().has(id))
         .toList();
     if (some.isEmpty() && (file != null || modules.isEmpty())) {
-      // It says that there is no such file.
+      // This invocation reports that the file does not exist.
       return List.of(new ModuleCall(called.project(), id));
     }
     List<ModuleCall> calls = new ArrayList<>();
@@ -39,14 +39,14 @@ record ModuleCall(MavenProject project, String executionId) {
     return calls;
   }
 
-  /** A file that is named in full is that of the call, not of each module. */
+  /** Returns whether a module contains the file. An absolute path is not resolved per module. */
   private static boolean isIn(MavenProject module, String file) {
     return module.getBasedir() != null
         && !Path.of(file).isAbsolute()
         && KafkaYaml.exists(module.getBasedir().toPath().resolve(file));
   }
 
-  /** Returns whether Maven has set up the called goal for this. */
+  /** Returns whether this is the invocation that Maven itself has already configured. */
   boolean isMade(BuildModule called) {
     return project == called.project() && executionId.equals(called.execution().getExecutionId());
   }

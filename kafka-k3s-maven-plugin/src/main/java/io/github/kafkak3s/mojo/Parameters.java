@@ -13,13 +13,13 @@ import java.util.stream.Stream;
 import org.apache.maven.plugin.MojoFailureException;
 
 /**
- * Reads parameters that Maven takes as texts. Of a text that is no number Maven itself would say
- * which class it cannot be converted to.
+ * Parses parameters that are declared as strings. They are strings because Maven's own conversion
+ * errors name Java classes instead of the expected format.
  */
 final class Parameters {
   private Parameters() {}
 
-  /** Reads {@code kafka-k3s.nodes}; empty where it is null. */
+  /** Parses {@code kafka-k3s.nodes}. Returns empty if it is not set. */
   static Optional<List<KubernetesNode>> hosts(String text) throws MojoFailureException {
     Optional<List<KubernetesNode>> hosts =
         Optional.ofNullable(text).flatMap(LintContext::parseNodes);
@@ -27,7 +27,10 @@ final class Parameters {
     return hosts;
   }
 
-  /** Reads {@code kafka-k3s.failOn}; empty where it is null, empty inside for {@code never}. */
+  /**
+   * Parses {@code kafka-k3s.failOn}. Returns empty if it is not set; the inner value is empty for
+   * {@code never}.
+   */
   static Optional<Optional<Severity>> failOn(String text) throws MojoFailureException {
     if (text == null) {
       return Optional.empty();
@@ -41,7 +44,7 @@ final class Parameters {
         .findFirst());
   }
 
-  /** Reads the size of a heap as {@code java -Xmx} takes it; empty where it is null. */
+  /** Validates a heap size in {@code java -Xmx} format. Returns empty if it is not set. */
   static Optional<String> heap(String name, String text) throws MojoFailureException {
     boolean isSize = text == null || text.matches("[1-9][0-9]{0,9}[kKmMgG]");
     check(isSize, name, text, "is not like 256m or 1g");
@@ -58,7 +61,7 @@ final class Parameters {
     return text.matches("[1-9][0-9]{0,4}") && Integer.parseInt(text) <= 65_535;
   }
 
-  /** Fails where one of the values is unknown. */
+  /** Fails if any value is not among the known values. */
   static void checkNames(String name, Collection<String> values, Collection<String> known)
       throws MojoFailureException {
     for (String value : values) {

@@ -17,15 +17,20 @@ import org.apache.maven.project.MavenProject;
 import org.codehaus.plexus.configuration.PlexusConfiguration;
 import org.codehaus.plexus.util.xml.Xpp3Dom;
 
-/** What the POM of one module says about this plugin, read as Maven reads it for a called goal. */
+/**
+ * This plugin's configuration in one module's POM, resolved as Maven resolves it for a command-line
+ * goal.
+ */
 record PomConfiguration(MavenProject project, String pluginKey) {
-  /** The id of a goal that is called without one. */
+  /** The execution id of a goal that is run from the command line without an explicit id. */
   static final String CALLED = "default-cli";
 
-  /** The goals that keep manifests up to date: each execution of them may have its own cluster. */
+  /**
+   * The goals that keep manifests up to date. Each of their executions may have its own cluster.
+   */
   private static final List<String> KEEPING = List.of("check", "generate", "lint");
 
-  /** Returns the plugin as the build has it, else as it is managed. */
+  /** Returns the plugin from the build section, or else from {@code pluginManagement}. */
   private Optional<Plugin> plugin() {
     return Optional.ofNullable(project.getPlugin(pluginKey))
         .or(() -> Optional.ofNullable(project.getPluginManagement())
@@ -36,7 +41,10 @@ record PomConfiguration(MavenProject project, String pluginKey) {
     return plugin().map(plugin -> plugin.getExecutionsAsMap().get(id));
   }
 
-  /** Returns whether the POM has the plugin, at least as a managed one. */
+  /**
+   * Returns whether the POM declares the plugin, in the build section or in {@code
+   * pluginManagement}.
+   */
   boolean isDeclared() {
     return plugin().isPresent();
   }
@@ -46,7 +54,7 @@ record PomConfiguration(MavenProject project, String pluginKey) {
     return project.getPlugin(pluginKey) != null;
   }
 
-  /** Returns whether there is an execution of an id. */
+  /** Returns whether the POM has an execution with the given id. */
   boolean has(String executionId) {
     return execution(executionId).isPresent();
   }
@@ -60,8 +68,9 @@ record PomConfiguration(MavenProject project, String pluginKey) {
   }
 
   /**
-   * Returns the ids of the executions that a called goal stands for: one for each kafka.yaml that
-   * the module has. The one of the call itself is among them unless there is no such file.
+   * Returns the execution ids to run for a command-line goal, one per kafka.yaml of the module. The
+   * command-line execution is left out if its kafka.yaml does not exist and other executions
+   * remain.
    */
   List<String> executionsByCluster() {
     List<PluginExecution> keeping = plugin().map(Plugin::getExecutions).orElse(List.of()).stream()
@@ -86,20 +95,20 @@ record PomConfiguration(MavenProject project, String pluginKey) {
     return all;
   }
 
-  /** Returns whether a called goal would read a file in this module. */
+  /** Returns whether a command-line goal in this module would read the given kafka.yaml. */
   boolean names(Path file) {
     return executionsByCluster().stream().anyMatch(id -> file(id).equals(file));
   }
 
-  /** Returns the kafka.yaml that a call with an execution's configuration reads. */
+  /** Returns the kafka.yaml that an execution reads. */
   Path file(String executionId) {
     return path(executionId, "file", KafkaYaml.NAME);
   }
 
   /**
-   * Returns the directory in which one of several executions of a goal writes its files, so that
-   * none overwrites those of another: the id of the first execution with the same input. Empty for
-   * the input that comes first.
+   * Returns the output subdirectory of an execution, so that executions of a goal with different
+   * inputs do not overwrite each other's files. It is the id of the first execution with the same
+   * input, or empty for the first input.
    */
   String directory(String goal, String executionId) {
     Map<List<String>, String> ids = new LinkedHashMap<>();
@@ -117,17 +126,19 @@ record PomConfiguration(MavenProject project, String pluginKey) {
         .toList();
   }
 
-  /** Returns what an execution writes for a parameter, of any goal. */
+  /** Returns the value that an execution configures for a parameter of any goal. */
   Optional<String> text(String executionId, String parameter) {
     return written(executionId).map(dom -> dom.getChild(parameter)).map(Xpp3Dom::getValue);
   }
 
-  /** Returns the output directory of a call with an execution's configuration. */
+  /** Returns the output directory of an execution. */
   Path output(String executionId) {
     return path(executionId, "outputDirectory", CompileStep.OUTPUT_DIRECTORY);
   }
 
-  /** Returns where a cluster is described, and where its manifests are. */
+  /**
+   * Returns the kafka.yaml and output directory of an execution, which together identify a cluster.
+   */
   private List<Path> cluster(String executionId) {
     return List.of(file(executionId), output(executionId));
   }
@@ -140,7 +151,10 @@ record PomConfiguration(MavenProject project, String pluginKey) {
         .normalize();
   }
 
-  /** Returns the execution of a goal in this module, with all of its parameters. */
+  /**
+   * Builds a goal execution for this module, merging the POM configuration with the parameter
+   * defaults.
+   */
   MojoExecution execution(MojoDescriptor goal, String executionId) {
     Xpp3Dom all = new Xpp3Dom("configuration");
     Optional<Xpp3Dom> written = written(executionId);

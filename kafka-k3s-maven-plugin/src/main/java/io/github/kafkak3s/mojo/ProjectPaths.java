@@ -5,12 +5,12 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 
 /**
- * Where a goal works and how it names files: inside the project relative to the project, on the
- * console relative to the root of the build, with {@code /} on every system. So a line of a
- * multi-module build can be clicked.
+ * Resolves and formats file paths, using {@code /} on every platform. Internal names are relative
+ * to the project. Console paths are relative to the build root, so that they are clickable in a
+ * multi-module build.
  *
- * @param root the directory of the project that Maven was called for
- * @param base the directory of this project; where there is no project, the directory of the call
+ * @param root the directory of the top-level project
+ * @param base the directory of this project, or the working directory if there is no project
  */
 record ProjectPaths(Path root, Path base) {
   ProjectPaths {
@@ -19,16 +19,17 @@ record ProjectPaths(Path root, Path base) {
   }
 
   /**
-   * Returns what stands before a name inside the project on the console: empty, or the way to it.
+   * Returns the path from the build root to the project with a trailing slash, or an empty string
+   * if they are equal.
    */
   String prefix() {
     return root.equals(base) ? "" : relative(root, base) + "/";
   }
 
   /**
-   * Returns what stands before a name inside the project for those who know the checkout and not
-   * the build: the way from the nearest directory with {@code .git}, a file where it is a worktree;
-   * from the root of the build where there is none.
+   * Returns the path from the Git checkout root to the project. The checkout root is the nearest
+   * directory that contains {@code .git}, which is a file in a worktree. Falls back to {@link
+   * #prefix} outside a checkout.
    */
   String checkoutPrefix() {
     for (Path each = base; each != null; each = each.getParent()) {
@@ -40,24 +41,25 @@ record ProjectPaths(Path root, Path base) {
   }
 
   /**
-   * Returns a file that the user has named; where it is null, the one of this name in the project.
+   * Returns the configured file, or the file with the default name in the project if none is
+   * configured.
    */
   Path resolve(File named, String name) {
     return named == null ? base.resolve(name) : named.toPath().toAbsolutePath().normalize();
   }
 
-  /** Returns how a file is named inside the project: {@code deploy/kafka}. */
+  /** Returns a path relative to the project, for example {@code deploy/kafka}. */
   String name(Path path) {
     return relative(base, path);
   }
 
-  /** Returns how a file is named on the console; {@code .} for the root of the build. */
+  /** Returns a path relative to the build root, for the console. The root itself is {@code .}. */
   String shown(Path path) {
     String shown = relative(root, path);
     return shown.isEmpty() ? "." : shown;
   }
 
-  /** Returns the way to a path; the path itself where there is none (another drive of Windows). */
+  /** Returns a relative path, or the absolute path if the target is on another Windows drive. */
   static String relative(Path from, Path to) {
     Path target = to.toAbsolutePath().normalize();
     boolean reachable = from.getRoot().equals(target.getRoot());

@@ -18,11 +18,12 @@ import org.apache.maven.plugins.annotations.Parameter;
 import org.eclipse.aether.RepositorySystem;
 
 /**
- * Tries a cluster on real Kafka brokers before it is pushed: starts them on this machine from the
- * manifests that kafka.yaml compiles to, or from any directory of manifests, drives them through a
- * rolling update and failures while clients write and read, and compares what happens with what was
- * proved. Fails where a guarantee does not hold. Needs no Docker, no cluster and no root; takes
- * minutes, so it has no default phase. Needs no project where it is given manifests.
+ * Tests a cluster on real Kafka brokers before you push it. Starts the brokers locally from the
+ * manifests compiled from kafka.yaml, or from any directory of manifests. Then runs a rolling
+ * update and injects failures while clients produce and consume, and compares the results with the
+ * availability proof. Fails if a guarantee does not hold. Does not require Docker, Kubernetes or
+ * root. Takes minutes, so it has no default phase. Does not require a Maven project if {@code
+ * manifests} is set.
  */
 @Mojo(name = "rehearse", requiresProject = false, threadSafe = true)
 public final class RehearseMojo extends AbstractLintMojo {
@@ -30,16 +31,16 @@ public final class RehearseMojo extends AbstractLintMojo {
   private RepositorySystem repositorySystem;
 
   /**
-   * The steps of the rehearsal, separated by commas: {@code form}, {@code topics}, {@code roll},
-   * {@code kill}, {@code limits}, {@code verify}, {@code disks}; {@code form} is always among them,
-   * and {@code topics} with any other. Default: all but {@code disks}.
+   * Comma-separated rehearsal steps: {@code form}, {@code topics}, {@code roll}, {@code kill},
+   * {@code limits}, {@code verify}, {@code disks}. {@code form} always runs, and {@code topics}
+   * runs if any later step does. Default: all steps except {@code disks}.
    */
   @Parameter(property = "kafka-k3s.rehearse.drill")
   private String rehearseDrill;
 
   /**
-   * The heap of every broker and controller, {@code 256m}. Default: a small profile, with which
-   * each takes about 160 MB of memory.
+   * The heap size of each broker and controller, for example {@code 256m}. Default: a small profile
+   * that uses about 160 MB of memory per process.
    */
   @Parameter(property = "kafka-k3s.rehearse.heap")
   private String rehearseHeap;
@@ -49,10 +50,10 @@ public final class RehearseMojo extends AbstractLintMojo {
   private String rehearseTimeout;
 
   /**
-   * Where the report and the brokers' files go; of several clusters each has a directory in it, and
-   * so has each module of a build of several, unless the directory is inside of that module.
-   * Default: {@code kafka-k3s/rehearsal} in the project's build directory; without a project in
-   * {@code target}.
+   * The directory for the report and the brokers' files. If there are several clusters, each gets a
+   * subdirectory. In a multi-module build, each module gets a subdirectory unless the directory is
+   * inside that module. Default: {@code kafka-k3s/rehearsal} in the project's build directory, or
+   * in {@code target} if there is no project.
    */
   @Parameter(property = "kafka-k3s.rehearse.directory")
   private File rehearseDirectory;
@@ -135,7 +136,7 @@ public final class RehearseMojo extends AbstractLintMojo {
     List<String> known = Arrays.stream(Step.values()).map(Step::word).toList();
     List<String> wanted =
         Arrays.stream(rehearseDrill.split(",")).map(String::strip).toList();
-    // Of a comma alone nothing is left.
+    // Splitting a lone comma gives an empty list, so validate the raw value.
     Parameters.checkNames(
         "rehearse.drill", wanted.isEmpty() ? List.of(rehearseDrill) : wanted, known);
     return Arrays.stream(Step.values())

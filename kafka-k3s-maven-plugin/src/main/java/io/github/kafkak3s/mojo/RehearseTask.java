@@ -22,13 +22,14 @@ import java.util.Optional;
 import org.apache.maven.plugin.MojoExecutionException;
 import org.apache.maven.plugin.MojoFailureException;
 
-/** The rehearsal of the clusters of one project, one after the other. */
+/** Rehearses the clusters of one project sequentially. */
 record RehearseTask(
     BuildModule module, KafkaJarsResolver jars, Optional<String> heap, RehearsalSettings settings) {
   /**
-   * Rehearses, and fails where one of the clusters did not hold.
+   * Rehearses each cluster, and fails if any rehearsal fails.
    *
-   * @param directory where reports and logs go; of several clusters each has a directory in it
+   * @param directory the directory for reports and logs; with several clusters, each gets a
+   * subdirectory
    */
   void run(List<RunnableCluster> clusters, Path directory)
       throws MojoExecutionException, MojoFailureException {
@@ -59,8 +60,8 @@ record RehearseTask(
   }
 
   /**
-   * Returns a name for the directory of each cluster: its own, {@code kafka-orders}; where several
-   * have the same, as in environments, that of its manifests before it.
+   * Returns a unique directory name for each cluster, such as {@code kafka-orders}. Clusters that
+   * share a name, as environments do, are prefixed with their manifest directory.
    */
   static List<String> directories(List<RunnableCluster> clusters) {
     List<String> names = new ArrayList<>();
@@ -111,7 +112,7 @@ record RehearseTask(
         : Optional.of(failure(each, rehearsal, report));
   }
 
-  /** Writes the reports, prints the table and returns the page. */
+  /** Writes the reports, prints the result table, and returns the path of the report page. */
   private Path report(Rehearsal rehearsal, Path directory) throws MojoExecutionException {
     Path page = directory.resolve(RehearsalPage.FILE_NAME);
     LintTask.write(page, RehearsalPage.write(rehearsal), "");

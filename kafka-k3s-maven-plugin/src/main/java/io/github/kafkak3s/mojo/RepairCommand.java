@@ -6,21 +6,19 @@ import java.util.Map;
 import org.apache.maven.plugin.descriptor.PluginDescriptor;
 import org.apache.maven.project.MavenProject;
 
-/**
- * The command that fixes what a goal has found, to be copied into the shell that the build ran in.
- */
+/** Builds Maven commands that users can paste into their shell to fix a reported problem. */
 final class RepairCommand {
   private RepairCommand() {}
 
   /**
-   * Returns the command that calls a goal.
+   * Returns the command that runs a goal.
    *
-   * @param cwd the directory that Maven was called from
-   * @param project the project that it is called for
-   * @param plugin this plugin; written in full where the project does not declare it and its prefix
-   *     is not known
+   * @param cwd the directory that Maven was started in
+   * @param project the project to run the goal for
+   * @param plugin this plugin; its full coordinates are used if the project does not declare it,
+   * because Maven then cannot resolve the prefix
    * @param goal the goal
-   * @param options the parameters that are not at their default, by the names of their properties
+   * @param options the non-default parameters, keyed by property name
    */
   static String call(
       Path cwd,
@@ -42,16 +40,15 @@ final class RepairCommand {
     return command.toString();
   }
 
-  /** Names the POM as {@code -f} wants it; empty where Maven finds it by itself. */
+  /** Returns the argument for {@code -f}, or an empty string if Maven finds the POM without it. */
   private static String pom(Path cwd, Path file) {
     Path directory = file.toAbsolutePath().normalize().getParent();
-    // Other plugins (flatten, shade) put a derived file in the POM's place; the user's own is still
-    // there.
+    // Plugins such as flatten and shade substitute a derived POM file. Prefer the user's pom.xml.
     boolean ordinary = Files.isRegularFile(directory.resolve("pom.xml"));
     return ProjectPaths.relative(cwd, ordinary ? directory : directory.resolve(file.getFileName()));
   }
 
-  /** Returns a word as a shell wants it. */
+  /** Quotes a shell argument if necessary. */
   static String quoted(String word) {
     return word.matches("[\\w./:=,@%+~-]+") ? word : '"' + word + '"';
   }

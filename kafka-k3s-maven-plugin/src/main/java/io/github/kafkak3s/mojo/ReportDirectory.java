@@ -6,18 +6,18 @@ import java.util.List;
 import org.apache.maven.project.MavenProject;
 
 /**
- * A directory for reports that a user has named. Several modules may have been given the same one,
- * by the command line or their parent: each of them has a directory of its own in it, named like
- * the module, so that none overwrites what another has written.
+ * Resolves a user-configured report directory for a module. Several modules can receive the same
+ * directory from the command line or a parent POM. Each then gets a subdirectory named after the
+ * module, so that reports are not overwritten.
  */
 final class ReportDirectory {
   private ReportDirectory() {}
 
   /**
-   * Returns where one module writes.
+   * Returns the report directory of one module.
    *
-   * @param modules all modules of the build, called or not
-   * @param named the directory that was named
+   * @param modules all modules of the build, including unselected modules
+   * @param named the configured directory
    */
   static Path of(List<MavenProject> modules, MavenProject module, File named) {
     Path directory = named.toPath().toAbsolutePath().normalize();
@@ -32,7 +32,7 @@ final class ReportDirectory {
         isAlone ? module.getArtifactId() : module.getGroupId() + "." + module.getArtifactId());
   }
 
-  /** What lies in a module that holds no other was named for it alone. */
+  /** Returns whether the directory is inside a leaf module, and therefore not shared. */
   private static boolean isOwn(List<MavenProject> modules, MavenProject module, Path directory) {
     return isIn(module, directory)
         && modules.stream()

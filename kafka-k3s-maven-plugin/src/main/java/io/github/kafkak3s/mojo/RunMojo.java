@@ -9,10 +9,10 @@ import org.apache.maven.plugin.MojoFailureException;
 import org.apache.maven.plugins.annotations.Mojo;
 
 /**
- * Runs the Kafka cluster of kafka.yaml, that of the only module which has one, on this machine in
- * the foreground, until you press Enter or Ctrl-C. Clients connect with
- * {@code target/kafka-k3s/run/client.properties}. Its records are deleted afterwards. Needs no POM
- * where kafka.yaml is in the current directory.
+ * Runs the kafka.yaml cluster locally in the foreground until you press Enter or Ctrl-C. In a
+ * multi-module build, uses the only module that has a kafka.yaml. Clients connect with {@code
+ * target/kafka-k3s/run/client.properties}. All records are deleted afterwards. Does not require a
+ * Maven project if kafka.yaml is in the current directory.
  */
 @Mojo(name = "run", requiresProject = false, threadSafe = true)
 public final class RunMojo extends AbstractLocalMojo {
@@ -46,7 +46,10 @@ public final class RunMojo extends AbstractLocalMojo {
     getLog().info("Stopped the brokers");
   }
 
-  /** Runs the brokers; returns false where they have lost their files to a clean. */
+  /**
+   * Runs the brokers. Returns true if the user stopped them, or false if {@code mvn clean} deleted
+   * their files.
+   */
   private boolean isEnded(CompileStep step, Compilation compilation)
       throws MojoExecutionException, MojoFailureException, InterruptedException {
     try (LocalBrokers brokers = start(step, compilation, "run")) {
@@ -60,8 +63,8 @@ public final class RunMojo extends AbstractLocalMojo {
   }
 
   /**
-   * Returns the only module with a kafka.yaml, unless this goal is set up for it: without a
-   * project, the goal runs once for the whole build.
+   * Returns the invocation for the only module with a kafka.yaml, or empty if this instance is
+   * already configured for it. Maven runs this goal only once for the whole build.
    */
   private Optional<ModuleCall> otherModule() throws MojoFailureException {
     BuildModule called = module();

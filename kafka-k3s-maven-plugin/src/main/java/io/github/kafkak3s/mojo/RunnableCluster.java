@@ -16,14 +16,14 @@ import java.util.Optional;
 import org.apache.maven.plugin.logging.Log;
 
 /**
- * A cluster that is to be run on this machine.
+ * A cluster to run locally.
  *
- * @param directory the directory of its bundle, as the user knows it
- * @param bundle what it is part of
+ * @param directory the bundle directory, as shown to the user
+ * @param bundle the manifests that contain the cluster
  * @param cluster the cluster
  */
 record RunnableCluster(String directory, ManifestModel bundle, KafkaCluster cluster) {
-  /** Returns the clusters of what a kafka.yaml compiles to. */
+  /** Returns the clusters compiled from a kafka.yaml. */
   static List<RunnableCluster> compiled(
       CompileStep step, Compilation compilation, Optional<List<KubernetesNode>> hosts) {
     OptionCatalogues catalogues = new OptionCatalogues();
@@ -40,12 +40,14 @@ record RunnableCluster(String directory, ManifestModel bundle, KafkaCluster clus
     return clusters;
   }
 
-  /** Returns its name for people: namespace and name of its first workload. */
+  /** Returns the display name: the namespace and name of the cluster's first workload. */
   String name() {
     return cluster.name();
   }
 
-  /** Returns the Kafka release to run, and says where the bundle leaves it open. */
+  /**
+   * Returns the Kafka release to run. Logs a warning if the bundle's release is unknown or mixed.
+   */
   KafkaRelease release(Log log) {
     KafkaRelease release = cluster.release();
     List<String> unknown = cluster.nodes().stream()

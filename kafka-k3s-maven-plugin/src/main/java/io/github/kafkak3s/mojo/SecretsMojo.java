@@ -20,31 +20,31 @@ import org.apache.maven.plugins.annotations.Mojo;
 import org.apache.maven.plugins.annotations.Parameter;
 
 /**
- * Creates the Secrets that a cluster with {@code tls} needs and that Git must not contain: the
- * brokers' certificate, and for each user a password or certificate with a complete
- * {@code client.properties}. Writes them as manifests that only you can read, and prints how to
- * apply or seal them. Overwrites nothing. Needs no project.
+ * Creates the Secrets that a cluster with {@code tls} needs and that must stay out of Git: the
+ * broker certificate, and a password or certificate with a complete {@code client.properties} for
+ * each user. Writes them as manifests that only you can read, and prints how to apply or seal them.
+ * Never overwrites files. Does not require a Maven project.
  */
 @Mojo(name = "secrets", requiresProject = false, threadSafe = true)
 public final class SecretsMojo extends AbstractClusterMojo {
   /**
-   * The directory for the Secrets. Each cluster or environment gets a directory of its own in it.
-   * Default: {@code kafka-k3s/secrets} in the project's build directory; without a project in
-   * {@code target}.
+   * The directory for the Secrets. Each cluster or environment gets its own subdirectory. Default:
+   * {@code kafka-k3s/secrets} in the project's build directory, or in {@code target} if there is no
+   * project.
    */
   @Parameter(property = "kafka-k3s.secretsDirectory")
   private File secretsDirectory;
 
   /**
-   * The directory with the committed manifests. The public certificate of a new certificate
-   * authority is written there. Default: {@code deploy}.
+   * The directory that contains the committed manifests. The public certificate of a new CA is
+   * written there. Default: {@code deploy}.
    */
   @Parameter(property = "kafka-k3s.outputDirectory")
   private File outputDirectory;
 
   /**
-   * Makes new Secrets and a new certificate authority, although the cluster has some by what is
-   * committed. Clients and brokers with certificates of another authority cannot connect.
+   * Creates new Secrets and a new CA even if the committed files show that the cluster already has
+   * them. Clients and brokers with certificates from a different CA cannot connect.
    */
   @Parameter(property = "kafka-k3s.newSecrets", defaultValue = "false")
   private boolean newSecrets;
@@ -78,7 +78,10 @@ public final class SecretsMojo extends AbstractClusterMojo {
     }
   }
 
-  /** One environment may have its Secrets here and another one not. */
+  /**
+   * Writes one environment's Secrets. Collects failures so that other environments are still
+   * processed.
+   */
   private void write(LocalSecrets files, List<String> failures) {
     String shown = files.displayName();
     if (Files.exists(files.path().resolve("kustomization.yaml"))) {
@@ -90,7 +93,7 @@ public final class SecretsMojo extends AbstractClusterMojo {
     boolean isEmpty = directory.isEmpty();
     if (newSecrets && !isEmpty) {
       failures.add("No Secret was written to " + shown
-          + ": it has some already. Move them away to make new ones");
+          + ": it already has Secrets. Move them away to create new ones");
       return;
     }
     try {
@@ -108,12 +111,12 @@ public final class SecretsMojo extends AbstractClusterMojo {
     String shown = files.displayName();
     Cluster cluster = files.cluster();
     for (String name : result.untrusted()) {
-      log.warn(name + " trusts another certificate authority than the brokers: its clients cannot"
+      log.warn(name + " trusts a different certificate authority than the brokers: its clients cannot"
           + " connect. Delete " + shown + "/" + name + ".yaml, run this goal again, and replace"
           + " the Secret in the cluster");
     }
     for (String name : result.inconsistent()) {
-      log.warn(name + " has another password than its client files: clients that use them are"
+      log.warn(name + " has a different password than its client files: clients that use them are"
           + " rejected. Under stringData of " + shown + "/" + name
           + ".yaml (or data) leave only"
           + " password, and run this goal again");
@@ -121,8 +124,8 @@ public final class SecretsMojo extends AbstractClusterMojo {
     String certificate =
         RepairCommand.quoted(files.module().paths().shown(files.committed().file()));
     if (result.isCommittable()) {
-      log.info("Commit " + certificate + ", the public certificate of the cluster's authority:"
-          + " with it, this goal makes no second one on another computer");
+      log.info("Commit " + certificate + ", the cluster's public CA certificate:"
+          + " it stops this goal from creating a second CA on another computer");
     }
     if (result.written().isEmpty() && result.kept().isEmpty()) {
       log.info(cluster.directory() + " needs no Secret from this goal: cert-manager issues the"
@@ -135,7 +138,7 @@ public final class SecretsMojo extends AbstractClusterMojo {
       tellWritten(files, result, certificate);
     }
     if (!result.kept().isEmpty()) {
-      log.info("To create all that the cluster lacks, as after its namespace was deleted:"
+      log.info("To create all missing Secrets, for example after the namespace was deleted:"
           + " kubectl create -f " + RepairCommand.quoted(shown));
     }
     log.info("If kubectl answers that namespace " + cluster.namespace()
@@ -150,7 +153,7 @@ public final class SecretsMojo extends AbstractClusterMojo {
     UnaryOperator<String> file = name -> RepairCommand.quoted(shown + "/" + name + ".yaml");
     List<String> written = result.written().stream().map(file).toList();
     String all = String.join(" -f ", written);
-    // The cluster itself says whether it has an authority already.
+    // Create the CA first: if the cluster already has a CA, kubectl fails before creating the rest.
     String authority = result
         .newAuthority()
         .map(name -> "kubectl create -f " + file.apply(name) + " && ")
@@ -168,14 +171,14 @@ public final class SecretsMojo extends AbstractClusterMojo {
           + " is a new certificate authority. Its key gives access to everything in the cluster,"
           + " and signs every later user and renewal: apply or encrypt it too, since mvn clean"
           + " deletes it here");
-      log.info("If kubectl answers AlreadyExists, the cluster has another authority. Delete the new"
+      log.info("If kubectl answers AlreadyExists, the cluster already has a different CA. Delete the new"
           + " files, fetch the Secrets of the cluster, and run this goal again:");
       log.info("  rm %s/*.yaml %s".formatted(RepairCommand.quoted(shown), certificate));
       log.info("  " + files.fetchCommand());
     }
   }
 
-  /** Returns how to get what the running cluster has. */
+  /** Returns instructions for fetching the running cluster's Secrets. */
   private static String restore(LocalSecrets files, boolean isEmpty) {
     return "%s the Secrets of the cluster, and run this goal again:\n  %s\nOnly if the cluster has none, because it is new or its namespace was deleted: %s"
         .formatted(

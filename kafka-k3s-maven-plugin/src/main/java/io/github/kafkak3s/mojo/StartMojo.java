@@ -11,30 +11,33 @@ import org.apache.maven.plugins.annotations.Mojo;
 import org.apache.maven.plugins.annotations.Parameter;
 
 /**
- * Starts the Kafka cluster of kafka.yaml on this machine for the integration tests of this module:
- * the same ids, options and listeners, small heaps, free ports. Tests get the addresses as the
- * system property {@code kafka-k3s.bootstrapServers} and in
- * {@code target/kafka-k3s/local/client.properties}. The brokers run until {@code stop}, the failure
- * of the module or the end of the build.
+ * Starts the kafka.yaml cluster locally for this module's integration tests. The brokers have the
+ * same node ids, settings and listeners as in production, but use small heaps and free ports. Tests
+ * get the addresses from the system property {@code kafka-k3s.bootstrapServers} or from {@code
+ * target/kafka-k3s/local/client.properties}. The brokers run until {@code stop}, until the module
+ * fails, or until the build ends.
  */
 @Mojo(name = "start", defaultPhase = LifecyclePhase.PRE_INTEGRATION_TEST, threadSafe = true)
 public final class StartMojo extends AbstractLocalMojo {
-  /** The directory of the committed manifests, relative to the project; it is not read. */
+  /**
+   * The directory of the committed manifests, relative to the project. The brokers are started from
+   * kafka.yaml, not from these files.
+   */
   @Parameter(property = "kafka-k3s.outputDirectory", defaultValue = CompileStep.OUTPUT_DIRECTORY)
   private File outputDirectory;
 
   /**
-   * Without tests no brokers are started. Failsafe since 3.6.0 runs integration tests despite this
-   * flag, so then it only counts for modules without Failsafe.
+   * Skips starting the brokers when tests are skipped. Has no effect if the module uses Failsafe
+   * 3.6.0 or later, which runs integration tests despite this flag.
    */
   @Parameter(property = "skipTests", defaultValue = "false")
   private boolean skipTests;
 
-  /** Failsafe's own flag: without integration tests no brokers are started. */
+  /** Skips starting the brokers when Failsafe's integration tests are skipped. */
   @Parameter(property = "skipITs", defaultValue = "false")
   private boolean skipITs;
 
-  /** Without tests no brokers are started. */
+  /** Skips starting the brokers when compiling and running tests is skipped. */
   @Parameter(property = "maven.test.skip", defaultValue = "false")
   private boolean mavenTestSkip;
 

@@ -6,21 +6,24 @@ import java.util.List;
 
 /** The starter kafka.yaml of a new project. */
 final class StarterFile {
-  /** The name where the proposed one is invalid. */
+  /** The fallback cluster name if the proposed name is invalid. */
   static final String DEFAULT_NAME = "kafka";
 
-  /** The longest name that leaves room for what the derived names add within 63 characters. */
+  /** Leaves room for the suffixes of derived names within the 63-character limit. */
   private static final int MAX_NAME_LENGTH = 40;
 
-  /** Names that a cluster (gitops) or its pool, which has the same name here, cannot have. */
+  /**
+   * Names that are reserved for clusters (gitops) or node pools. The starter file uses one name for
+   * both.
+   */
   static final List<String> RESERVED =
       List.of("gitops", "topics", "bootstrap", "config", "namespace");
 
   private StarterFile() {}
 
-  /** Returns whether a cluster and its only pool can have a name. */
+  /** Returns whether a name is valid for both a cluster and its node pool. */
   static boolean isUsable(String name) {
-    // A name of digits alone would be read as a number by other readers of YAML.
+    // Require a leading letter, because other YAML parsers read an all-digit name as a number.
     return name.length() <= MAX_NAME_LENGTH
         && Names.dnsLabel(name).isEmpty()
         && Character.isLetter(name.charAt(0))
@@ -28,11 +31,11 @@ final class StarterFile {
   }
 
   /**
-   * Returns the commented text.
+   * Returns the content of the starter file.
    *
-   * @param name a usable name of the cluster, its namespace and its pool
+   * @param name a valid name for the cluster, its namespace and its node pool
    * @param clusterId 22 characters of base64url
-   * @param schema the name of the JSON Schema beside the file
+   * @param schema the file name of the JSON Schema in the same directory
    */
   static String text(String name, String clusterId, String schema) {
     return Resources.text(StarterFile.class, "starter-kafka.yaml")

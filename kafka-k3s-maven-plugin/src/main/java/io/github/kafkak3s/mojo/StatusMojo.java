@@ -25,20 +25,20 @@ import org.apache.maven.plugins.annotations.Mojo;
 import org.apache.maven.plugins.annotations.Parameter;
 
 /**
- * Shows the health of the running cluster and the cause of problems: pods, quorum, partitions, and
- * drift from the committed manifests. The first problem is the cause, with its remedy. Reads with
- * {@code kubectl}, changes nothing, and never reads the content of Secrets. Needs no POM.
+ * Reports the health of the running cluster: pods, quorum, partitions, and drift from the committed
+ * manifests. The root cause is listed first, with its fix. Uses {@code kubectl}, changes nothing,
+ * and never reads the content of Secrets. Does not require a Maven project.
  */
 @Mojo(name = "status", requiresProject = false, threadSafe = true)
 public final class StatusMojo extends AbstractGoalMojo {
   /**
-   * The directory that holds the committed manifests, relative to the project. Default:
-   * {@code deploy}.
+   * The directory that contains the committed manifests, relative to the project. Default: {@code
+   * deploy}.
    */
   @Parameter(property = "kafka-k3s.outputDirectory")
   private File outputDirectory;
 
-  /** A directory of other manifests to compare with, for example written by hand. */
+  /** A directory of other manifests to compare the cluster with, such as hand-written manifests. */
   @Parameter(property = "kafka-k3s.manifests")
   private File manifests;
 
@@ -46,19 +46,20 @@ public final class StatusMojo extends AbstractGoalMojo {
   @Parameter(property = "kafka-k3s.environment")
   private String environment;
 
-  /** The context of kubectl to use. Default: the current one. */
+  /** The kubectl context to use. Default: the current context. */
   @Parameter(property = "kafka-k3s.context")
   private String context;
 
   /**
-   * A directory of saved answers to read instead of a cluster; docs/running.md tells how to save
-   * them. Its subdirectory {@code committed} replaces the committed manifests, if it exists.
+   * A directory of saved kubectl output to read instead of querying a cluster. docs/running.md
+   * describes how to save it. If it has a {@code committed} subdirectory, that replaces the
+   * committed manifests.
    */
   @Parameter(property = "kafka-k3s.status")
   private File status;
 
   /**
-   * The timeout in seconds to wait until pods, topics and users are rolled out. Default: no wait.
+   * The maximum time to wait for pods, topics and users to roll out, in seconds. Default: no wait.
    */
   @Parameter(property = "kafka-k3s.wait")
   private String wait;
@@ -139,9 +140,7 @@ public final class StatusMojo extends AbstractGoalMojo {
     }
   }
 
-  /**
-   * Returns what a runbook needs to know to name this cluster and the first pod with the problem.
-   */
+  /** Returns the {@code explain} options that select this cluster and the first affected pod. */
   private Map<String, String> options(Problem problem, CommittedManifests committed) {
     Map<String, String> options = new LinkedHashMap<>();
     if (environment != null) {
@@ -160,7 +159,7 @@ public final class StatusMojo extends AbstractGoalMojo {
     }
   }
 
-  /** Returns the bundle to query; none where this module has none. */
+  /** Returns the bundle to query, or an empty list if this module has no manifests. */
   private List<CommittedManifests> committed(Optional<Severity> lowest)
       throws MojoFailureException {
     Path saved = status == null ? null : status.toPath().resolve(SavedAnswers.COMMITTED);

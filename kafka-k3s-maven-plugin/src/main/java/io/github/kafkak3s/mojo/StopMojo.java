@@ -5,7 +5,7 @@ import org.apache.maven.plugins.annotations.LifecyclePhase;
 import org.apache.maven.plugins.annotations.Mojo;
 import org.apache.maven.plugins.annotations.Parameter;
 
-/** Stops the brokers that {@code start} has started in this module. */
+/** Stops the brokers that {@code start} started in this module. */
 @Mojo(name = "stop", defaultPhase = LifecyclePhase.POST_INTEGRATION_TEST, threadSafe = true)
 public final class StopMojo extends AbstractGoalMojo {
   /** Skips the goals {@code start}, {@code stop} and {@code run}. */

@@ -7,29 +7,29 @@ import java.util.Optional;
 import java.util.Properties;
 
 /**
- * Hands the brokers' addresses to the tests of one module.
+ * Passes the broker addresses to a module's tests as properties.
  *
- * @param properties those of the project; the session's are shared by all modules of a parallel
- *     build
- * @param cluster what tells one of several clusters of the module from the first one; empty for
- *     that
+ * @param properties the project properties; session properties would be shared by all modules of a
+ * parallel build
+ * @param cluster the name that distinguishes this cluster if the module has several; empty for the
+ * first cluster
  */
 record TestProperties(Properties properties, String cluster) {
-  /** Where clients of the first listener of the first cluster connect to. */
+  /** The property with the bootstrap servers of the first cluster's first listener. */
   static final String FIRST = "kafka-k3s.bootstrapServers";
 
-  /** The property that Surefire and Failsafe start their JVMs with. */
+  /** The property that holds the JVM arguments for Surefire and Failsafe. */
   static final String ARG_LINE = "argLine";
 
   /**
-   * Returns the property that says where clients of the first listener connect to; with
-   * {@code .<listener>}, those of another one.
+   * Returns the name of the property with the first listener's bootstrap servers. Append {@code
+   * .<listener>} for a specific listener.
    */
   String name() {
     return prefix() + "bootstrapServers";
   }
 
-  /** Returns the property for the directory with a client's options for each declared user. */
+  /** Returns the name of the property that points to the directory of per-user client settings. */
   String usersName() {
     return prefix() + "users";
   }
@@ -39,16 +39,16 @@ record TestProperties(Properties properties, String cluster) {
   }
 
   /**
-   * Sees to it that the tests' JVM has arguments, if none: where a POM says {@code @{argLine}} and
-   * no plugin sets that property, Java takes the words for a file and does not start.
+   * Defines {@code argLine} as empty if it is unset. Otherwise a POM that uses {@code @{argLine}}
+   * passes it literally, and the JVM fails because it treats it as an argument file.
    */
   void setDefaults() {
     properties.putIfAbsent(ARG_LINE, "");
   }
 
   /**
-   * Sets addresses by the name of their listener, and the directory of the users' files, as
-   * properties of the project and as system properties of its tests.
+   * Publishes the bootstrap servers of each listener and the users directory, as project properties
+   * and as system properties of the test JVM.
    */
   void set(Map<String, String> servers, Optional<Path> users) {
     Map<String, String> values = new LinkedHashMap<>();
@@ -66,7 +66,10 @@ record TestProperties(Properties properties, String cluster) {
     properties.setProperty(ARG_LINE, arguments.toString());
   }
 
-  /** Surefire parts the words of a command line as a shell does; a path may have blanks in it. */
+  /**
+   * Quotes an argument if necessary. Surefire splits {@code argLine} like a shell, and paths may
+   * contain spaces.
+   */
   private static String quoted(String argument) {
     return argument.matches("[^\\s\"']*")
         ? argument

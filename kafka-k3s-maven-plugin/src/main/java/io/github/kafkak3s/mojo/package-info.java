@@ -1,6 +1,6 @@
 /**
- * The goals. A goal takes parameters, asks whether it is skipped, calls the compiler and the bundle
- * store, and translates the outcome into Maven's terms; everything else is below. The only package
- * that knows Maven.
+ * The Maven goals. A goal reads its parameters, checks its skip flags, calls the compiler and the
+ * bundle store, and converts the result to Maven log output and exceptions. This is the only
+ * package that depends on Maven.
  */
 package io.github.kafkak3s.mojo;

@@ -65,7 +65,7 @@ class GenerateMojoTest {
     generate(generate, "a", secured.replace(", more: {}", ""));
     verify(log, never()).warn(startsWith("- if the cluster runs"));
     generate(generate, "a", secured);
-    verify(log).warn("- if the cluster runs, first fetch the Secrets that it has");
+    verify(log).warn("- if the cluster runs, first fetch its Secrets");
     verify(log)
         .warn(
             startsWith("  kubectl -n a get secret --ignore-not-found -o yaml a-ca a-tls a-user-more"
@@ -108,7 +108,7 @@ class GenerateMojoTest {
     String bundle = generate.module().paths().shown(directory.resolve("deploy")) + "/shop";
     assertTrue(
         message.endsWith("\nIf " + bundle
-            + " was never applied to a cluster, restore the version that was from Git,"
+            + " was never applied to a cluster, restore the last applied version from Git,"
             + " or delete it, and run generate again"),
         message);
   }

@@ -88,7 +88,7 @@ class SecretsMojoTest {
   @InjectMojo(goal = "secrets", pom = "pom.xml")
   void printsTheWayBackAfterADeletedNamespace(SecretsMojo secrets) throws Exception {
     String directory = directory(secrets);
-    String back = "To create all that the cluster lacks, as after its namespace was deleted:"
+    String back = "To create all missing Secrets, for example after the namespace was deleted:"
         + " kubectl create -f " + directory;
     secrets.execute();
     verify(log, never()).info(back);
@@ -126,7 +126,7 @@ class SecretsMojoTest {
     MojoExtension.setVariableValueToObject(secrets, "newSecrets", true);
     secrets.execute();
     String again = assertThrows(MojoFailureException.class, secrets::execute).getMessage();
-    assertTrue(again.endsWith("it has some already. Move them away to make new ones"), again);
+    assertTrue(again.endsWith("it already has Secrets. Move them away to create new ones"), again);
   }
 
   @Test

@@ -24,14 +24,14 @@ import java.util.Set;
 import java.util.TreeMap;
 
 /**
- * Committed bundles that choices make, compared with new ones: those of the golden kafka.yaml files
- * and of the transitions that are refused.
+ * Compares mutated committed bundles with newly compiled bundles. The corpus consists of the golden
+ * bundles and the test cases for rejected transitions.
  */
 final class AnyCommitted {
   private final List<Bundle> bundles = new ArrayList<>();
   private final ManifestMutator mutator;
 
-  /** Files in a directory, and the bundle that is to take their place. */
+  /** The committed files, and the new bundle that would replace them. */
   private record Input(Map<String, String> committed, Bundle next) {}
 
   AnyCommitted() throws IOException {
@@ -48,7 +48,7 @@ final class AnyCommitted {
         List.of("KK9001", "KK9002"));
   }
 
-  /** Compares a committed bundle with changes. */
+  /** Mutates a committed bundle and compares it with a new bundle. */
   void compare(byte[] bytes) throws IOException {
     Input input = input(bytes);
     try (FileSystem memory = Jimfs.newFileSystem(Configuration.unix())) {
@@ -63,7 +63,7 @@ final class AnyCommitted {
     }
   }
 
-  /** Writes the files that bytes make. */
+  /** Writes the files generated from a fuzz input. */
   void write(byte[] bytes, Path output) throws IOException {
     write(input(bytes), output);
   }
@@ -71,7 +71,7 @@ final class AnyCommitted {
   private static void write(Input input, Path output) throws IOException {
     Path directory = Files.createDirectories(output.resolve(input.next().directory()));
     for (Map.Entry<String, String> file : input.committed().entrySet()) {
-      // Half of a character has no bytes of its own; writeString would refuse it.
+      // Files.writeString would reject an unpaired surrogate.
       Files.write(
           directory.resolve(file.getKey()), file.getValue().getBytes(StandardCharsets.UTF_8));
     }
@@ -90,7 +90,9 @@ final class AnyCommitted {
     return new Input(committed, next);
   }
 
-  /** Files without the header are somebody else's, and not read. */
+  /**
+   * Mutates a file and usually restores its header, because files without the header are not read.
+   */
   private String changed(String text, Choices choices) {
     String changed = mutator.mutated(text, choices);
     return changed.startsWith(Ownership.HEADER) || choices.below(8) == 7

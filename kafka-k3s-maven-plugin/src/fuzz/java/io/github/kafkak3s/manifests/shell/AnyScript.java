@@ -9,9 +9,9 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 
-/** Runs scripts that choices make of the corpus. */
+/** Mutates shell scripts from the corpus and evaluates them. */
 final class AnyScript {
-  /** What scripts are made of. */
+  /** Shell tokens for the mutator to insert. */
   private static final List<String> TOKENS = List.of(
       "if ",
       "then ",
@@ -137,12 +137,12 @@ final class AnyScript {
     mutator = new TextMutator(scripts, TOKENS);
   }
 
-  /** Runs one of the scripts with changes. */
+  /** Evaluates the mutated script generated from a fuzz input. */
   void follow(byte[] bytes) {
     HostileScriptsTest.follow(script(bytes));
   }
 
-  /** Writes the script that bytes make. */
+  /** Writes the script generated from a fuzz input. */
   void write(byte[] bytes, Path directory) throws IOException {
     Files.createDirectories(directory);
     Files.writeString(directory.resolve("script.sh"), script(bytes));

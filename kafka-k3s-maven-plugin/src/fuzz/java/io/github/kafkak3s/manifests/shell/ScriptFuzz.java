@@ -7,7 +7,7 @@ import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.params.provider.MethodSource;
 
-/** Fuzzes the evaluator of start scripts with scripts of the corpus. */
+/** Fuzzes the start script evaluator with mutated scripts from the corpus. */
 class ScriptFuzz {
   private static FuzzRun run;
 

@@ -10,17 +10,17 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /**
- * The commit that a build is compared with, from the variables that build servers set: for a pull
- * request, the branch that it is for; for a push to the default branch, the commit before; for any
- * other branch, the default one.
+ * Determines the base commit of a build from CI environment variables. The base is the target
+ * branch for a pull request, the previous commit for a push to the default branch, and the default
+ * branch for any other branch.
  */
 public record BaseCommit(Map<String, String> environment) {
-  /** Variables with a commit, which count before those with a branch. */
+  /** Variables that hold a commit. They take precedence over variables that hold a branch. */
   private static final List<String> COMMITS = List.of(
-      // GitLab: of merged results, and of others.
+      // GitLab: merged results pipelines, then other merge request pipelines.
       "CI_MERGE_REQUEST_TARGET_BRANCH_SHA", "CI_MERGE_REQUEST_DIFF_BASE_SHA");
 
-  /** Variables with the branch that a pull request is for. */
+  /** Variables that hold the target branch of a pull request. */
   private static final List<String> TARGETS = List.of(
       "GITHUB_BASE_REF", // also Gitea and Forgejo
       "CHANGE_TARGET", // Jenkins
@@ -28,11 +28,11 @@ public record BaseCommit(Map<String, String> environment) {
       "SYSTEM_PULLREQUEST_TARGETBRANCH", // Azure
       "BUILDKITE_PULL_REQUEST_BASE_BRANCH");
 
-  /** Variables that a build server sets, whatever it builds. */
+  /** Variables that indicate a CI build. */
   private static final List<String> SERVERS =
       List.of("CI", "JENKINS_URL", "TF_BUILD", "TEAMCITY_VERSION", "CODEBUILD_BUILD_ID");
 
-  /** How the whole history gets into a clone, by a variable that the server sets. */
+  /** Advice for fetching the full Git history, keyed by a pattern for the CI system's variables. */
   private static final Map<String, String> HISTORY = Map.of(
       "GITHUB_(ACTIONS|BASE_REF)", "Set fetch-depth: 0 in the step of actions/checkout",
       "GITLAB_CI|CI_MERGE_REQUEST_.*", "Set the variable GIT_DEPTH: 0 in .gitlab-ci.yml",
@@ -42,7 +42,7 @@ public record BaseCommit(Map<String, String> environment) {
   private static final String HEADS = "refs/heads/";
   private static final Pattern COMMIT = Pattern.compile("(?!0+$)[0-9a-f]{40,64}");
 
-  /** Returns whether a build server runs this build. */
+  /** Returns whether this build runs in CI. */
   public boolean isOnServer() {
     return find().isPresent()
         || SERVERS.stream()
@@ -51,8 +51,8 @@ public record BaseCommit(Map<String, String> environment) {
   }
 
   /**
-   * Finds the commit or branch, as Git takes it; empty on a developer's computer, and where the
-   * server does not say it.
+   * Returns the base as a Git revision. Returns empty outside CI, or if the CI system does not
+   * provide it.
    */
   public Optional<String> find() {
     return first(COMMITS)
@@ -60,7 +60,7 @@ public record BaseCommit(Map<String, String> environment) {
         .or(this::ofDrone)
         .or(this::ofGitHub)
         .or(() -> ofBranch("CI_COMMIT_BRANCH", "CI_DEFAULT_BRANCH", "CI_COMMIT_BEFORE_SHA"))
-        // Buildkite does not name the commit before a push.
+        // Buildkite does not provide the commit before a push.
         .or(() -> value("BUILDKITE_PIPELINE_DEFAULT_BRANCH")
             .map(
                 main -> main.equals(environment.get("BUILDKITE_BRANCH")) ? "HEAD~1" : remote(main)))
@@ -75,11 +75,11 @@ public record BaseCommit(Map<String, String> environment) {
         : value("DRONE_TARGET_BRANCH").map(BaseCommit::remote);
   }
 
-  /** Reads the event that GitHub started a build for, a file of JSON. */
+  /** Reads the base from the JSON event file of a GitHub Actions run. */
   private Optional<String> ofGitHub() {
     String name = value("GITHUB_EVENT_NAME").orElse("");
     if (name.equals("schedule")) {
-      // Of the default branch alone.
+      // Scheduled runs always use the default branch.
       return Optional.of(HEAD);
     }
     return value("GITHUB_EVENT_PATH")
@@ -99,12 +99,14 @@ public record BaseCommit(Map<String, String> environment) {
     return branch.equals(Optional.of(main)) ? before(before) : remote(main);
   }
 
-  /** Returns what was deployed before a push; by a build without one it is deployed already. */
+  /** Returns the commit before a push. If there is none, HEAD is assumed to be deployed already. */
   private static String before(Optional<String> commit) {
     return commit.filter(sha -> COMMIT.matcher(sha).matches()).orElse(HEAD);
   }
 
-  /** Returns how the history gets into the clone on the server that runs this build. */
+  /**
+   * Returns advice for fetching the full Git history on the current CI system, or an empty string.
+   */
   public String historyAdvice() {
     for (Map.Entry<String, String> server : HISTORY.entrySet()) {
       if (environment.keySet().stream().anyMatch(name -> name.matches(server.getKey()))) {

@@ -11,15 +11,14 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /**
- * How the YAML files below a directory differ from what the common ancestor with another commit
- * had.
+ * The YAML files in a directory that changed since the merge base with another commit.
  *
- * @param before the texts that the ancestor had, by the way from the directory; empty for a file
- *     that is new
- * @param problem why Git does not know, and what helps; else empty
+ * @param before the file contents at the merge base, keyed by path relative to the directory; empty
+ * for a new file
+ * @param problem why the comparison failed and how to fix it; empty on success
  */
 public record ChangedFiles(Map<String, Optional<String>> before, String problem) {
-  /** More lines than a file has: each changed file is shown as a whole. */
+  /** Requests enough context lines that the diff contains each changed file in full. */
   private static final String ALL_LINES = "--unified=100000000";
 
   private static final Pattern OLD_LINES =
@@ -28,15 +27,16 @@ public record ChangedFiles(Map<String, Optional<String>> before, String problem)
   private static final String NEW_NAME = "+++ ";
   private static final String NONE = "/dev/null";
 
-  /** What Git advises where the files belong to another user than the one who asks. */
+  /** Matches the fix that Git suggests when the repository belongs to another user. */
   private static final Pattern OWNER =
       Pattern.compile("git config --global --add safe\\.directory .+");
 
   /**
-   * Asks Git.
+   * Runs Git to find the changed files.
    *
    * @param revision a commit or branch
-   * @param history how the history gets into this clone; empty where only Git knows
+   * @param history CI-specific advice for fetching the history; if empty, a {@code git fetch}
+   * command is suggested
    */
   public static ChangedFiles of(Path directory, String revision, String history) {
     return of(new Git(directory), revision, history);
@@ -57,10 +57,10 @@ public record ChangedFiles(Map<String, Optional<String>> before, String problem)
       if (commit.isEmpty()) {
         return unknown("the clone does not have this commit. " + fetch);
       }
-      // Not diff --merge-base, which is new in Git 2.30.
+      // Avoid diff --merge-base, which requires Git 2.30.
       Optional<String> ancestor = git.line("merge-base", "HEAD", commit.get());
       if (ancestor.isEmpty()) {
-        return unknown("the clone does not have the commit where the branches part. " + fetch);
+        return unknown("the clone does not have the merge base of the branches. " + fetch);
       }
       Git.Answer difference = difference(git, ancestor.get());
       return difference
@@ -122,7 +122,7 @@ public record ChangedFiles(Map<String, Optional<String>> before, String problem)
         "*.yaml");
   }
 
-  /** Reads the old text of each file out of a difference that shows all lines. */
+  /** Extracts the old content of each file from a full-context diff. */
   static Map<String, Optional<String>> parse(String difference) {
     Map<String, Optional<String>> before = new TreeMap<>();
     Iterator<String> lines = List.of(difference.split("\n", -1)).iterator();

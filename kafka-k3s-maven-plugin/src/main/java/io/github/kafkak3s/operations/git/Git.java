@@ -10,24 +10,24 @@ import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 
-/** Asks the program {@code git}, which changes nothing and never asks for a password. */
+/** Runs read-only {@code git} commands, with password prompts disabled. */
 record Git(List<String> program, Path directory) {
   Git(Path directory) {
     this(List.of("git"), directory);
   }
 
   /**
-   * What Git says.
+   * The result of a Git command.
    *
-   * @param text its output; empty where it has failed
-   * @param errors what it says about that
+   * @param text the standard output, or empty if the command failed
+   * @param errors the standard error
    */
   record Answer(Optional<String> text, String errors) {}
 
   /**
-   * Asks.
+   * Runs a Git command.
    *
-   * @throws IOException if there is no Git
+   * @throws IOException if Git is not installed
    */
   Answer ask(String... arguments) throws IOException {
     List<String> command = new ArrayList<>(program);
@@ -50,7 +50,10 @@ record Git(List<String> program, Path directory) {
     }
   }
 
-  /** Returns a line of output; empty where Git has none, has failed, or is missing. */
+  /**
+   * Returns the trimmed output of a command. Returns empty if there is no output, the command
+   * fails, or Git is not installed.
+   */
   Optional<String> line(String... arguments) {
     try {
       return ask(arguments).text().map(String::strip).filter(text -> !text.isEmpty());

@@ -7,20 +7,23 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /**
- * The Git repository that a project is in, as a cluster reaches it.
+ * The Git repository of a project, in the form that Argo CD or Flux needs.
  *
- * @param prefix the way from its root to the project: empty, or with {@code /} at its end
- * @param url its address, without credentials
- * @param branch the branch to deploy from: the default one of the remote, else the current one
+ * @param prefix the path from the repository root to the project; empty or ending in {@code /}
+ * @param url the remote URL, without credentials
+ * @param branch the branch to deploy: the remote's default branch, or else the current branch
  */
 public record GitCheckout(String prefix, String url, String branch) {
-  /** {@code git@host:shop/platform.git}, which Flux does not accept; not a drive of Windows. */
+  /**
+   * Matches scp-style addresses such as {@code git@host:shop/platform.git}, which Flux does not
+   * accept. Excludes Windows drive letters.
+   */
   private static final Pattern SCP = Pattern.compile("(?:([^@:/]+)@)?([^@:/]{2,}):(?!//)/?(.+)");
 
   private static final Pattern URL =
       Pattern.compile("(https?|ssh)://(?:([^/]*)@)?([^/@]+)(/[^?#]*)?.*");
 
-  /** Returns whether a directory is in a working tree of Git; starts no process. */
+  /** Returns whether a directory is inside a Git working tree, without running Git. */
   public static boolean isWorkingTree(Path directory) {
     for (Path each = directory.toAbsolutePath(); each != null; each = each.getParent()) {
       if (Files.exists(each.resolve(".git"))) {
@@ -31,9 +34,9 @@ public record GitCheckout(String prefix, String url, String branch) {
   }
 
   /**
-   * Asks Git about a directory.
+   * Queries Git for the repository that contains a directory.
    *
-   * @param otherwise the address where it is in no repository, or that has no remote
+   * @param otherwise the URL to use if there is no repository or no remote
    */
   public static GitCheckout of(Path directory, String otherwise) {
     Git git = new Git(directory);
@@ -56,14 +59,14 @@ public record GitCheckout(String prefix, String url, String branch) {
         branch.orElse("main"));
   }
 
-  /** Returns the last commit that has changed a line with some text below a directory. */
+  /** Returns the last commit that changed a line matching the given text in a directory. */
   public static Optional<String> lastChange(Path directory, String text) {
     return new Git(directory).line("log", "-1", "--format=%h", "-G" + text, "--", ".");
   }
 
   /**
-   * Returns an address that a cluster can use; empty for a path on this machine. A password or
-   * token in it is dropped; SSH needs its user.
+   * Converts a remote address to a URL that a cluster can use, or returns empty for a local path.
+   * Removes passwords and tokens, but keeps the user name for SSH.
    */
   static Optional<String> withoutCredentials(String address) {
     Matcher scp = SCP.matcher(address);
@@ -82,7 +85,7 @@ public record GitCheckout(String prefix, String url, String branch) {
     return Optional.of(url.group(1) + "://" + user + url.group(3) + path);
   }
 
-  /** Returns the repository's own name: {@code platform}. */
+  /** Returns the repository name, for example {@code platform}. */
   public String name() {
     return url.replaceFirst("(?:\\.git)?/*$", "").replaceFirst(".*/", "");
   }

@@ -1,2 +1,5 @@
-/** The commit that is deployed, and what its manifests were: what a change is compared with. */
+/**
+ * Git access: finds the deployed commit and its manifests, so that a change can be compared with
+ * them.
+ */
 package io.github.kafkak3s.operations.git;

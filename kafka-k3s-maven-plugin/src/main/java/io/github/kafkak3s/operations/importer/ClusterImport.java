@@ -22,40 +22,45 @@ import java.util.function.Predicate;
 import java.util.regex.Pattern;
 
 /**
- * Makes kafka.yaml of a cluster: everything in its manifests, without values that compiler or lint
- * reject, which become comments, and without defaults.
+ * Converts an imported cluster to kafka.yaml. Values that the compiler or {@code lint} rejects
+ * become comments, and default values are omitted.
  */
 public final class ClusterImport {
   private static final int MAX_ROUNDS = 100;
 
-  /** A draft is compiled once for each value; more replicas in a pool change no default. */
+  /**
+   * Caps replicas during trial compilation, which runs once per value. Larger pools do not change
+   * any default.
+   */
   private static final int MAX_TRIED_REPLICAS = 32;
 
-  /** The fields that a cluster can do without, as pointers; an option or topic at a time. */
+  /** Matches the JSON pointers of optional fields. Settings and topics match individually. */
   private static final Pattern SPARE = Pattern.compile("/metadata/namespace"
       + "|/spec/(clusterId|metadataVersion|image|(config|topics|users)/[^/]+)"
       + "|/spec/topics/[^/]+/(partitions|replicationFactor|config/[^/]+)"
       + "|/spec/nodePools/[^/]+/(config/[^/]+|resources|heap|zone|storage/class|"
       + String.join("|", PodFields.NAMES) + ")");
 
-  /** The options behind {@code tls} and {@code authentication}, and those that these stand for. */
+  /** Matches the Kafka settings that are related to {@code tls} and {@code authentication}. */
   private static final String SECURITY = "(authorizer|listener\\.name|sasl|ssl)\\..*";
 
   private static final String TRANSLATED = "authorizer\\.class\\.name|(listener\\.name\\.[^.]+\\.)?"
       + "(ssl\\.((keystore|key|truststore)\\..*|client\\.auth|endpoint\\.identification\\.algorithm)"
       + "|sasl\\.(enabled\\.mechanisms|mechanism\\..*))";
 
-  /** Fields of which there may be hundreds; what is written there always counts. */
+  /**
+   * Fields that can have hundreds of entries. Their values are kept without checking for defaults.
+   */
   private static final Set<String> DECLARED = Set.of("topics", "users");
 
   private final Function<String, List<Finding>> check;
   private final Function<String, Optional<ManifestModel>> compiler;
 
   /**
-   * Creates an import.
+   * Creates an importer.
    *
-   * @param check returns the findings of compiler and lint for a text
-   * @param compiler returns what a text compiles to; nothing if it does not compile
+   * @param check returns the compiler and lint findings for a kafka.yaml text
+   * @param compiler compiles a kafka.yaml text, or returns empty if it does not compile
    */
   public ClusterImport(
       Function<String, List<Finding>> check, Function<String, Optional<ManifestModel>> compiler) {
@@ -63,7 +68,7 @@ public final class ClusterImport {
     this.compiler = compiler;
   }
 
-  /** Returns the clusters of manifests, in their order. */
+  /** Returns the Kafka clusters in a bundle: workloads first, then Strimzi resources. */
   public static List<ForeignCluster> clusters(ManifestModel bundle) {
     List<ForeignCluster> clusters = new ArrayList<>(WorkloadClusters.read(bundle));
     clusters.addAll(StrimziClusters.read(bundle.set()));
@@ -71,9 +76,9 @@ public final class ClusterImport {
   }
 
   /**
-   * Returns the text of kafka.yaml.
+   * Returns the kafka.yaml content for a cluster.
    *
-   * @param header what stands above it, a comment for each line
+   * @param header the comment lines to put at the top of the file
    */
   public String text(ForeignCluster cluster, List<String> header) {
     KafkaYamlDraft draft = KafkaYamlComposer.compose(cluster);
@@ -91,7 +96,7 @@ public final class ClusterImport {
     return shortest.text();
   }
 
-  /** Leaves out rejected values until none of them can be left out. */
+  /** Repeatedly removes optional values that cause errors, until no such value remains. */
   private void removeRejected(KafkaYamlDraft draft) {
     for (int round = 0; round < MAX_ROUNDS; round++) {
       Map<List<String>, Finding> refused = new LinkedHashMap<>();
@@ -109,7 +114,7 @@ public final class ClusterImport {
     }
   }
 
-  /** That something is a secret is said before all else, since then no value is shown. */
+  /** Prefers a plaintext secret finding, because that keeps the value out of the comment. */
   private static Finding moreImportant(Finding one, Finding other) {
     return other.rule().equals(InputRules.PLAIN_SECRET) ? other : one;
   }
@@ -133,7 +138,7 @@ public final class ClusterImport {
         "Left out: " + shown + " (" + finding.rule().id() + ": " + finding.message() + ")", path);
   }
 
-  /** Returns the path to the field that can be left out at or above a pointer. */
+  /** Returns the path of the nearest optional field at or above a JSON pointer. */
   private static Optional<List<String>> spare(String pointer) {
     for (int end = pointer.length(); end > 0; end = pointer.lastIndexOf('/', end - 1)) {
       if (SPARE.matcher(pointer.substring(0, end)).matches()) {
@@ -143,7 +148,7 @@ public final class ClusterImport {
     return Optional.empty();
   }
 
-  /** Returns a draft without each value without which the same runs. */
+  /** Returns a draft without the values whose removal does not change the compiled cluster. */
   private KafkaYamlDraft shorten(KafkaYamlDraft draft) {
     KafkaYamlDraft shortest = draft;
     Optional<ManifestModel> whole = compiler.apply(draft.text());
@@ -159,12 +164,15 @@ public final class ClusterImport {
     return shortest;
   }
 
-  /** Returns whether two bundles run the same but for how the value at {@code path} is written. */
+  /**
+   * Returns whether two bundles are equivalent, ignoring whether the value at {@code path} is
+   * explicit or a default.
+   */
   private static boolean isSame(ManifestModel one, ManifestModel other, List<String> path) {
     if (!path.contains(KafkaYamlComposer.CONFIG)) {
       return one.set().texts().equals(other.set().texts());
     }
-    // What is written for all nodes is meant for brokers; controllers ignore most of it.
+    // Compare cluster-wide settings on brokers only, because controllers ignore most of them.
     boolean isForAll = path.get(1).equals(KafkaYamlComposer.CONFIG);
     Predicate<KafkaNode> counts = node -> !isForAll || node.isBroker();
     List<KafkaNode> nodes = one.firstNodes().stream().filter(counts).toList();
@@ -176,7 +184,7 @@ public final class ClusterImport {
     return isSame;
   }
 
-  /** Returns what counts in a node of all options that are written for it or for another one. */
+  /** Returns a node's effective values for all settings that either node declares. */
   private static Map<String, String> options(KafkaNode node, KafkaNode other) {
     Set<String> names = new LinkedHashSet<>();
     for (KafkaNode each : List.of(node, other)) {

@@ -13,18 +13,18 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /**
- * The topics that the manifests create, by commands or by a variable.
+ * The topics that the manifests create through commands or an environment variable.
  *
- * @param declared by name, as kafka.yaml declares them
- * @param remarks the calls whose topic is not known
+ * @param declared the topics in kafka.yaml form, keyed by name
+ * @param remarks comments about commands whose topic name could not be determined
  */
 record CreatedTopics(Map<String, Map<String, Object>> declared, List<String> remarks) {
   private static final Pattern CONFIG =
       Pattern.compile("--config[= ]+[\"']?([a-z.]{1,60})=([^\\s\"';)<]{1,200}+)(?!<)");
 
   /**
-   * The variable by which wurstmeister/kafka and images like it create topics:
-   * {@code name:partitions:replicas[:cleanup.policy]}, separated by commas.
+   * The variable that wurstmeister/kafka and similar images use to create topics. It holds
+   * comma-separated {@code name:partitions:replicas[:cleanup.policy]} entries.
    */
   private static final String VARIABLE = "KAFKA_CREATE_TOPICS";
 
@@ -32,7 +32,7 @@ record CreatedTopics(Map<String, Map<String, Object>> declared, List<String> rem
     CreatedTopics topics = new CreatedTopics(new LinkedHashMap<>(), new ArrayList<>());
     boolean isOnly = bundle.clusters().size() == 1;
     for (TopicCall call : bundle.topicCalls()) {
-      // Of several clusters, a call is about the one in whose namespace it is made.
+      // With several clusters, assign each command to the cluster in the same namespace.
       if (isOnly || K8sObject.maybeSameNamespace(call.object().namespace(), cluster.namespace())) {
         topics.add(call);
       }

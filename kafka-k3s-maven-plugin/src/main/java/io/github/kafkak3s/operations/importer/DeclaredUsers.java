@@ -19,11 +19,11 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /**
- * The names of the users that the manifests of a Kafka node know: in login configurations, in a
- * variable of Bitnami's image and in {@code kafka-storage format}. Their passwords are not read.
+ * Collects the user names that a Kafka node declares in JAAS configurations, in the Bitnami image's
+ * variable, and in {@code kafka-storage format}. Passwords are not collected.
  */
 final class DeclaredUsers {
-  /** As an option of {@code PlainLoginModule} begins that gives a user its password. */
+  /** The prefix of the {@code PlainLoginModule} options that define users. */
   private static final String USER = "user_";
 
   private static final String CLIENT_USERS = "KAFKA_CLIENT_USERS";
@@ -31,7 +31,10 @@ final class DeclaredUsers {
   private static final Pattern SCRAM =
       Pattern.compile("--add-scram[= ]+[\"']?SCRAM-SHA-[0-9]{3}=\\[name=\"?([^\",\\]]{1,200})");
 
-  /** Stands in a name for what only the running pod knows; a letter, so that the rest is read. */
+  /**
+   * A placeholder for parts of a name that are only known at runtime. It is a letter so that
+   * parsing can continue.
+   */
   static final char UNKNOWN = '\u00ff';
 
   private final Set<String> names = new LinkedHashSet<>();
@@ -39,9 +42,10 @@ final class DeclaredUsers {
   private DeclaredUsers() {}
 
   /**
-   * Returns the users of a node.
+   * Returns the user names that a node declares.
    *
-   * @param listeners the names of those that clients use: the users of others are its own
+   * @param listeners the client listener names; users of other listeners are internal and are
+   * ignored
    */
   static Set<String> of(KafkaNode node, Set<String> listeners) {
     DeclaredUsers users = new DeclaredUsers();

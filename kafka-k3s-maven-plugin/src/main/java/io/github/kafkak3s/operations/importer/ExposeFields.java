@@ -11,16 +11,19 @@ import java.util.Optional;
 import java.util.TreeMap;
 
 /**
- * The field {@code expose} of a listener: one host, with a bootstrap port and one for each broker
- * after it, in the order of the node ids.
+ * Builds a listener's {@code expose} field. That field supports one host and a bootstrap port,
+ * followed by one port per broker in node id order.
  */
 final class ExposeFields {
   private ExposeFields() {}
 
-  /** The address of a broker for clients outside of Kubernetes. */
+  /** The external address of a broker. */
   record Address(String host, int port) {}
 
-  /** Returns the fields that keep the port of each broker; none where kafka.yaml cannot keep it. */
+  /**
+   * Returns {@code expose} fields that preserve each broker's external port, or an empty map if
+   * kafka.yaml cannot express the ports.
+   */
   static Map<String, Object> read(ExternalAccess access, List<KafkaNode> brokers) {
     String type = switch (access.type()) {
       case NODE_PORT -> "NodePort";
@@ -44,10 +47,10 @@ final class ExposeFields {
   }
 
   /**
-   * Returns the fields that keep the port of each broker; none where the ports do not follow the
-   * node ids.
+   * Returns {@code expose} fields that preserve each broker's external port, or an empty map if the
+   * ports do not follow the node ids.
    *
-   * @param brokers the addresses by node id
+   * @param brokers the external addresses, keyed by node id
    */
   static Map<String, Object> read(String type, Map<Integer, Address> brokers) {
     List<Integer> starts = brokers.entrySet().stream()
@@ -68,9 +71,11 @@ final class ExposeFields {
   }
 
   /**
-   * Returns what is left to do for a listener that only pods can reach here.
+   * Returns a comment that explains how to expose an external listener that was imported as
+   * internal.
    *
-   * @param isEncrypted whether it has TLS, without which external clients are rejected (KK8001)
+   * @param isEncrypted whether the listener has TLS; external access without TLS is rejected
+   * (KK8001)
    */
   static String open(String access, boolean isEncrypted) {
     return "Only pods can connect to the external listener " + access + ". Add "

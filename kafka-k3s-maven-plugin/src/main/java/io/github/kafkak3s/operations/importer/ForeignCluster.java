@@ -5,17 +5,17 @@ import java.util.List;
 import java.util.Map;
 
 /**
- * A Kafka cluster as the imported manifests describe it, whatever they are made of.
+ * A Kafka cluster read from third-party manifests, either plain workloads or Strimzi resources.
  *
- * @param name its own name, as that of its workloads
- * @param namespace empty where none is written
- * @param place where it begins, for people
- * @param fields what else kafka.yaml says in {@code spec}, by the names of its fields
- * @param nodes its nodes; at least one
- * @param listeners the listeners that clients use
- * @param users its users by name, as kafka.yaml declares them
- * @param topics the topics that are made with it, by name, as kafka.yaml declares them
- * @param remarks comments about what was changed or has no counterpart, by the path of their field
+ * @param name the cluster name, derived from its workloads or Strimzi resource
+ * @param namespace the namespace, or empty if none is set
+ * @param place the source location to show to the user
+ * @param fields other {@code spec} fields for kafka.yaml, keyed by name
+ * @param nodes the Kafka nodes; at least one
+ * @param listeners the client listeners
+ * @param users the users in kafka.yaml form, keyed by name
+ * @param topics the topics in kafka.yaml form, keyed by name
+ * @param remarks comments about changed or unsupported settings, keyed by field path
  */
 public record ForeignCluster(
     String name,
@@ -27,19 +27,21 @@ public record ForeignCluster(
     Map<String, Map<String, Object>> users,
     Map<String, Map<String, Object>> topics,
     Map<List<String>, List<String>> remarks) {
-  /** The field of the cluster's id. */
+  /** The name of the cluster id field in kafka.yaml. */
   static final String CLUSTER_ID = "clusterId";
 
   /**
-   * A listener for clients.
+   * An imported client listener.
    *
-   * @param protocol its security protocol
-   * @param mechanisms its SASL mechanisms; empty without SASL, or where they are not known
+   * @param protocol the security protocol
+   * @param mechanisms the SASL mechanisms; empty if they are unknown or SASL is not used
    * @param wantsCertificate whether clients authenticate with a certificate
-   * @param certificate the Secret with a certificate of its own; empty for that of the brokers
-   * @param expose the field {@code expose}; empty for an internal listener, and where
-   *     {@code openAccess} is not
-   * @param openAccess the external access that {@code expose} cannot keep, for people
+   * @param certificate the Secret with the listener's own certificate; empty if it uses the broker
+   * certificate
+   * @param expose the {@code expose} field; empty for an internal listener or if {@code openAccess}
+   * is set
+   * @param openAccess a description of external access that {@code expose} cannot represent, or
+   * empty
    */
   record ForeignListener(
       String name,
@@ -50,7 +52,10 @@ public record ForeignCluster(
       String certificate,
       Map<String, Object> expose,
       String openAccess) {
-    /** Returns whether it has TLS in kafka.yaml, which has no authentication without it. */
+    /**
+     * Returns whether the listener gets TLS in kafka.yaml. SASL listeners always do, because
+     * kafka.yaml requires TLS for authentication.
+     */
     boolean isEncrypted() {
       return protocol.isSecured();
     }
@@ -63,7 +68,7 @@ public record ForeignCluster(
       return isSasl() || wantsCertificate;
     }
 
-    /** Returns what its clients have in their configuration. */
+    /** Describes the security settings that the listener's clients use. */
     String client() {
       return protocol
           + (mechanisms.isEmpty() ? "" : " with " + String.join(", ", mechanisms))
@@ -71,7 +76,7 @@ public record ForeignCluster(
     }
   }
 
-  /** Returns the same cluster with another place. */
+  /** Returns a copy with the given source location. */
   public ForeignCluster in(String other) {
     return new ForeignCluster(
         name, namespace, other, fields, nodes, listeners, users, topics, remarks);
@@ -82,12 +87,12 @@ public record ForeignCluster(
     return !fields.getOrDefault(CLUSTER_ID, "").equals("") && hasKnownDisks();
   }
 
-  /** Returns whether it is known where the records are. */
+  /** Returns whether the log directory of every Kafka node is known. */
   boolean hasKnownDisks() {
     return nodes.stream().noneMatch(node -> node.shape().disk().logDir().isEmpty());
   }
 
-  /** Returns namespace and name, {@code kafka/kafka}; the name alone where there is no other. */
+  /** Returns {@code namespace/name}, or only the name if there is no namespace. */
   public String qualifiedName() {
     return namespace.isEmpty() ? name : namespace + "/" + name;
   }

@@ -9,21 +9,21 @@ import java.util.Map;
 import java.util.Set;
 
 /**
- * A Kafka node of the manifests that are imported.
+ * A Kafka node in the imported manifests.
  *
- * @param home what makes its pod: the name of a StatefulSet, Deployment or node pool
- * @param id its node id
- * @param shape what it has in common with the other nodes of a pool
- * @param options the Kafka options that its author has written, by name
+ * @param home the name of the StatefulSet, Deployment or node pool that creates its pod
+ * @param id the node id
+ * @param shape the properties that it shares with other nodes in its pool
+ * @param options the explicitly configured Kafka settings, keyed by name
  */
 record ForeignNode(String home, int id, Shape shape, Map<String, String> options) {
   /**
-   * What nodes of one pool have in common.
+   * The properties that all nodes in a pool share.
    *
-   * @param resources requests and limits, each by the name of the resource
-   * @param heap such as {@code 512m}; empty where none is written
-   * @param zone the rack; empty where none is written
-   * @param scheduling further fields of a pool by their names
+   * @param resources the requests and limits, each keyed by resource name
+   * @param heap the heap size, such as {@code 512m}; empty if not set
+   * @param zone the rack; empty if not set
+   * @param scheduling other node pool fields, keyed by name
    */
   record Shape(
       Set<Role> roles,
@@ -34,14 +34,15 @@ record ForeignNode(String home, int id, Shape shape, Map<String, String> options
       Map<String, Object> scheduling) {}
 
   /**
-   * The volumes of a node.
+   * The volumes of a Kafka node.
    *
-   * @param size of each, as Kubernetes writes it: of different ones the smallest, since a claim
-   *     takes no volume that is smaller
-   * @param storageClass empty where none is written
-   * @param logDir the directory on each of them that kafka.yaml can take over; empty for none
-   * @param user who owns the files there; 0 where that is not known
-   * @param remark a comment about what was changed; may be empty
+   * @param size the volume size as a Kubernetes quantity; the smallest if sizes differ, because a
+   * PVC cannot bind to a smaller volume
+   * @param storageClass the storage class; empty if not set
+   * @param logDir the log directory on each volume that kafka.yaml can reuse; empty if there is
+   * none
+   * @param user the user id that owns the log directory; 0 if unknown
+   * @param remark a comment about changes made during the import; may be empty
    */
   record Disk(
       String size, String storageClass, int volumes, String logDir, int user, String remark) {
@@ -49,7 +50,7 @@ record ForeignNode(String home, int id, Shape shape, Map<String, String> options
     private static final String COPY_TOPICS = "copy the topics before you stop the old cluster.";
 
     /**
-     * Returns volumes as kafka.yaml can say them, with one size and one class for all.
+     * Merges volumes into the single size and storage class that kafka.yaml supports.
      *
      * @param sizes the size of each volume
      * @param classes the storage class of each volume
@@ -78,7 +79,7 @@ record ForeignNode(String home, int id, Shape shape, Map<String, String> options
       return new Disk(DEFAULT_SIZE, "", 1, "", 0, remark);
     }
 
-    /** Returns a disk whose records do not come along, for a reason. */
+    /** Returns a disk whose data cannot be reused, with a comment that gives the reason. */
     static Disk lost(String reason) {
       return unknown(reason + ": " + COPY_TOPICS);
     }

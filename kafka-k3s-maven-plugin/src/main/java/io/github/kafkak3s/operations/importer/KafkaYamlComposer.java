@@ -18,7 +18,7 @@ import java.util.Set;
 import java.util.TreeSet;
 import java.util.function.Predicate;
 
-/** Says in the words of kafka.yaml what a cluster is. */
+/** Converts an imported cluster to a kafka.yaml draft. */
 final class KafkaYamlComposer {
   static final String SPEC = "spec";
   static final String CONFIG = "config";
@@ -30,7 +30,7 @@ final class KafkaYamlComposer {
       ".*\\.class(\\.name)?|(kafka\\.metrics|metric)\\.reporters";
   private static final String AUTO_CREATE = "auto.create.topics.enable";
 
-  /** The ports that the compiler gives to brokers and controllers; with TLS three more. */
+  /** The compiler's default listener ports. With TLS, each is 3 higher. */
   private static final int BROKERS = 9091;
 
   private static final int CLIENTS = 9092;
@@ -44,7 +44,7 @@ final class KafkaYamlComposer {
     this.cluster = cluster;
   }
 
-  /** Returns all that is known, as written; what is the compiler's default as well. */
+  /** Returns a draft with all known values, including values that equal the compiler's defaults. */
   static KafkaYamlDraft compose(ForeignCluster cluster) {
     return new KafkaYamlComposer(cluster).compose();
   }
@@ -75,7 +75,7 @@ final class KafkaYamlComposer {
     cluster.users().forEach((name, user) -> {
       draft.declare(user, List.of(SPEC, "users", name));
       if (user.containsKey("reads") && List.of(name).equals(user.get("groups"))) {
-        // The default.
+        // The user's own name is the default group.
         draft.remove(List.of(SPEC, "users", name, "groups"));
       }
     });
@@ -93,7 +93,7 @@ final class KafkaYamlComposer {
     });
   }
 
-  /** Puts nodes together that are alike and whose ids follow each other. */
+  /** Groups nodes with the same shape and consecutive ids into pools. */
   private Map<String, List<ForeignNode>> pools() {
     Map<Shape, List<List<ForeignNode>>> alike = new LinkedHashMap<>();
     for (ForeignNode node : cluster.nodes().stream()
@@ -122,8 +122,8 @@ final class KafkaYamlComposer {
   }
 
   /**
-   * Names a pool like what creates its pods, without the cluster's name, so that claims keep their
-   * names; else by its roles.
+   * Names a pool after its workload without the cluster name prefix, so that PVC names stay the
+   * same. A pool from several workloads is named after the cluster or its role.
    */
   private String name(List<ForeignNode> nodes, boolean isOnly) {
     String home = nodes.get(0).home();
@@ -158,7 +158,7 @@ final class KafkaYamlComposer {
     draft.remark(disk.remark(), List.of(SPEC, POOLS, name, "storage"));
   }
 
-  /** Writes an option once where no pool has another value, else in each pool. */
+  /** Writes each Kafka setting cluster-wide if it has a single value, and per pool otherwise. */
   private void options(Map<String, List<ForeignNode>> pools) {
     Map<String, Set<String>> values = new LinkedHashMap<>();
     cluster
@@ -203,13 +203,16 @@ final class KafkaYamlComposer {
     });
   }
 
-  /** Returns whether the image comes from a registry of one's own, and may have more classes. */
+  /**
+   * Returns whether the image is from a registry other than Docker Hub, and so may contain custom
+   * classes.
+   */
   private boolean hasOwnImage() {
     return cluster.fields().get("image") instanceof Map<?, ?> image
         && String.valueOf(image.get("repository")).matches("(?!docker\\.io/)[^/]*[.:][^/]*/.*");
   }
 
-  /** Returns a number or truth as such, which needs no quotes. */
+  /** Converts numeric and boolean text to typed values, so that they are written without quotes. */
   static Object typed(String text) {
     if (text.equals("true") || text.equals("false")) {
       return Boolean.valueOf(text);
@@ -218,7 +221,8 @@ final class KafkaYamlComposer {
   }
 
   /**
-   * Keeps the ports of clients; the listeners of brokers and controllers get others if they clash.
+   * Writes the listeners, preserving client ports. The replication and controller listeners move if
+   * their ports conflict.
    */
   private void listeners() {
     boolean isTls = cluster.listeners().stream().anyMatch(ForeignListener::isEncrypted);
@@ -264,7 +268,10 @@ final class KafkaYamlComposer {
     return fields;
   }
 
-  /** Takes a port, or where that is taken the next one that the compiler does not use itself. */
+  /**
+   * Reserves the wanted port. If it is taken, reserves the first free port above the compiler's
+   * defaults.
+   */
   private static int free(int wanted, Set<Integer> taken) {
     int port = wanted;
     for (int next = CONTROLLERS + TLS_OFFSET + 1; taken.contains(port); next++) {
@@ -274,7 +281,7 @@ final class KafkaYamlComposer {
     return port;
   }
 
-  /** Writes a listener of nodes where clients have the port that it has by default. */
+  /** Moves the replication or controller listener if a client listener uses its default port. */
   private void ofNodes(
       String name, String purpose, int usual, Set<Integer> ofClients, Set<Integer> taken) {
     if (ofClients.contains(usual)) {
@@ -283,7 +290,10 @@ final class KafkaYamlComposer {
     }
   }
 
-  /** Returns a listener's name where kafka.yaml takes it and the compiler has no use for it. */
+  /**
+   * Returns the listener's name if it is valid in kafka.yaml and not reserved, or else {@code
+   * CLIENT_<port>}.
+   */
   private static String name(ForeignListener listener) {
     String name = listener.name().toUpperCase(Locale.ROOT).replaceAll("[^A-Z0-9]+", "_");
     boolean isUsable = name.matches("[A-Z][A-Z0-9]*(_[A-Z0-9]+)*") && name.length() <= 15;

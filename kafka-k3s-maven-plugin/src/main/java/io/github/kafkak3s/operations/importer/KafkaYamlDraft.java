@@ -9,13 +9,13 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 
-/** A kafka.yaml while it is made: values and remarks by the path of keys that leads to them. */
+/** A mutable kafka.yaml under construction. Values and comments are addressed by key path. */
 final class KafkaYamlDraft {
   private final Map<String, Object> tree = new LinkedHashMap<>();
   private final Map<List<String>, List<String>> remarks = new LinkedHashMap<>();
   private final Set<List<String>> declared = new HashSet<>();
 
-  /** Writes a value, and the maps above it; an empty one is not written. */
+  /** Sets a value, creating parent maps as needed. Empty values are ignored. */
   void put(Object value, String... path) {
     put(value, List.of(path));
   }
@@ -28,7 +28,7 @@ final class KafkaYamlDraft {
     }
   }
 
-  /** Writes a map that means something even when it is empty, as a topic does. */
+  /** Adds a map that is kept even when empty, such as a topic declaration. */
   void declare(Map<String, Object> value, List<String> path) {
     declared.add(path);
     Map<String, Object> map = below(tree, path);
@@ -44,7 +44,7 @@ final class KafkaYamlDraft {
     return value;
   }
 
-  /** Takes a value away with what is said of it, and the maps that are left empty. */
+  /** Removes a value, its comments, and any parent maps that become empty. */
   void remove(List<String> path) {
     remarks.remove(path);
     Object above = at(path.subList(0, path.size() - 1));
@@ -56,7 +56,7 @@ final class KafkaYamlDraft {
     }
   }
 
-  /** Returns another draft without a value. */
+  /** Returns a copy without the value at the given path. */
   KafkaYamlDraft without(List<String> path) {
     KafkaYamlDraft other = new KafkaYamlDraft();
     tree.forEach((key, value) -> other.tree.put(key, copied(value)));
@@ -66,7 +66,7 @@ final class KafkaYamlDraft {
     return other;
   }
 
-  /** Returns a value; null where there is none. */
+  /** Returns the value at a path, or null if there is none. */
   Object at(List<String> path) {
     Object here = tree;
     for (String key : path) {
@@ -75,14 +75,14 @@ final class KafkaYamlDraft {
     return here;
   }
 
-  /** Says something in a comment. */
+  /** Attaches a comment to a path. */
   void remark(String text, List<String> path) {
     if (!text.isEmpty()) {
       remarks.computeIfAbsent(path, about -> new ArrayList<>()).add(Texts.visible(text));
     }
   }
 
-  /** Returns the paths to all values that are no maps, in order. */
+  /** Returns the paths of all non-map values, in order. */
   List<List<String>> leaves() {
     List<List<String>> leaves = new ArrayList<>();
     addLeaves(tree, List.of(), leaves);
@@ -101,7 +101,7 @@ final class KafkaYamlDraft {
     }
   }
 
-  /** Returns the file as it would be written. */
+  /** Returns the draft as YAML text. */
   String text() {
     return CommentedYaml.write(tree, remarks);
   }

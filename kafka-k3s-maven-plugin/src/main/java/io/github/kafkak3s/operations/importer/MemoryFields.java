@@ -7,7 +7,10 @@ import java.util.Map;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
-/** What a container asks for, and the heap of its JVM. */
+/**
+ * Derives the {@code resources} and {@code heap} fields from a container's resources and JVM
+ * options.
+ */
 final class MemoryFields {
   private static final String REQUESTS = "requests";
   private static final String LIMITS = "limits";
@@ -17,7 +20,10 @@ final class MemoryFields {
 
   private MemoryFields() {}
 
-  /** Returns the heap that JVM options set, as kafka.yaml writes it; empty where they set none. */
+  /**
+   * Returns the maximum heap from JVM options in kafka.yaml format, or an empty string if it is not
+   * set.
+   */
   static String heap(String jvmOptions) {
     Matcher matcher = HEAP.matcher(jvmOptions);
     String heap = "";
@@ -31,9 +37,9 @@ final class MemoryFields {
   }
 
   /**
-   * Returns requests and limits with what is left open: a request is the limit where only that is
-   * written, as in Kubernetes; memory is limited to what is requested, and twice the heap where
-   * nothing is said of it.
+   * Fills in missing requests and limits. A request defaults to its limit, as in Kubernetes. The
+   * memory request otherwise defaults to twice the heap, and the memory limit defaults to the
+   * request.
    */
   static Map<String, Map<String, Object>> complete(
       Map<String, Map<String, String>> resources, String heap) {

@@ -18,12 +18,12 @@ import java.util.Optional;
 import java.util.Set;
 
 /**
- * What configures Kafka and is not among the manifests.
+ * Sources of Kafka configuration that the imported manifests reference but do not contain.
  *
- * @param uses the ConfigMaps and Secrets, by kind and name, and what each is used for
- * @param files the directories that their files are mounted at
- * @param onDisks the directories whose files are on a volume, without those of records: kompose
- *     makes a claim of each bind mount, and leaves it empty
+ * @param uses how each missing ConfigMap or Secret is used, keyed by kind and name
+ * @param files the mount paths of the missing ConfigMaps and Secrets
+ * @param onDisks the mount paths of persistent volumes other than log directories; kompose turns
+ * each bind mount into an empty PVC
  */
 record MissingConfig(Map<String, Set<String>> uses, Set<String> files, Set<String> onDisks) {
   private static final Set<String> DISKS = Set.of("persistentVolumeClaim", "hostPath", "nfs");
@@ -76,13 +76,16 @@ record MissingConfig(Map<String, Set<String>> uses, Set<String> files, Set<Strin
         .add(use);
   }
 
-  /** Returns whether a variable holds a password; a login configuration has names of users too. */
+  /**
+   * Returns whether a variable holds only a password. JAAS variables do not count because they also
+   * contain user names.
+   */
   private static boolean isPassword(String variable) {
     return !variable.contains("JAAS")
         && !SecretMask.mask(variable + "=?", "", false).endsWith("?");
   }
 
-  /** Returns whether the keystores of Kafka are below a mount. */
+  /** Returns whether a mount contains Kafka's keystore or truststore. */
   private static boolean holdsKeys(Mount mount, KafkaNode node) {
     return node.declared().all().stream()
         .filter(option -> option.name().matches(".*store\\.(location|filename)"))
@@ -92,7 +95,7 @@ record MissingConfig(Map<String, Set<String>> uses, Set<String> files, Set<Strin
         .anyMatch(path -> path.startsWith(mount.path() + "/"));
   }
 
-  /** Returns whether an option gets its value from one of them. */
+  /** Returns whether a setting gets its value from a missing ConfigMap or Secret. */
   boolean holds(NodeOption option) {
     return option
         .variable()
@@ -101,13 +104,13 @@ record MissingConfig(Map<String, Set<String>> uses, Set<String> files, Set<Strin
         .isPresent();
   }
 
-  /** Returns whether something could not be followed for want of one of them. */
+  /** Returns whether a value is unresolved because of a missing ConfigMap or Secret. */
   boolean explains(Unresolved unknown) {
     return uses.keySet().stream().anyMatch(name -> unknown.what().contains(name + ","))
         || files.stream().anyMatch(path -> unknown.what().contains(" " + path + "/"));
   }
 
-  /** Returns what is missing and what to do. */
+  /** Returns comments that list the missing configuration and explain how to add it. */
   List<String> remarks() {
     List<String> remarks = new ArrayList<>();
     if (!uses.isEmpty()) {
@@ -120,7 +123,7 @@ record MissingConfig(Map<String, Set<String>> uses, Set<String> files, Set<Strin
     }
     if (!onDisks.isEmpty()) {
       remarks.add("The manifests do not contain the files in " + String.join(", ", onDisks)
-          + ", which are on a volume. Write the options of Kafka that they have here.");
+          + ", which are on a volume. Copy their Kafka settings here.");
     }
     return remarks;
   }

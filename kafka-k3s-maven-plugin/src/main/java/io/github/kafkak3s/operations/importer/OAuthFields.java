@@ -6,15 +6,15 @@ import java.util.List;
 import java.util.Map;
 import java.util.function.BiConsumer;
 
-/** The field {@code oauth}, from what brokers check of a token. */
+/** Builds the {@code oauth} field from the brokers' token validation settings. */
 final class OAuthFields {
   private static final String DEFAULT_CLAIM = "sub";
 
   private OAuthFields() {}
 
   /**
-   * Returns the provider as kafka.yaml declares it; empty, with a remark, where something is
-   * missing that brokers here always check.
+   * Returns the {@code oauth} field. If the issuer, audience or JWKS URL is unknown, adds a comment
+   * and returns an empty map.
    */
   static Map<String, Object> of(
       String issuer,
@@ -29,9 +29,9 @@ final class OAuthFields {
               .formatted(
                   keys.isEmpty()
                       ? "where the provider publishes its keys"
-                      : known.isEmpty() ? "who issues them" : "for which audience they are",
-                  known.isEmpty() ? "<their claim iss>" : known,
-                  audience.isEmpty() ? "<their claim aud>" : audience),
+                      : known.isEmpty() ? "who issues them" : "which audience they are for",
+                  known.isEmpty() ? "<iss claim>" : known,
+                  audience.isEmpty() ? "<aud claim>" : audience),
           List.of("spec", "authentication"));
       return Map.of();
     }

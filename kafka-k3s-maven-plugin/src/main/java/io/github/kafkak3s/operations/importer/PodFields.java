@@ -8,27 +8,30 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 
-/** The fields of a pool that pods have too, by the same names. */
+/** The pod spec fields that are copied to a node pool under the same name. */
 final class PodFields {
   private static final String GRACE = "terminationGracePeriodSeconds";
 
-  /** The grace period of a pool; less would end brokers too early. */
+  /**
+   * A node pool's default grace period. Shorter periods are not imported because they kill brokers
+   * too early.
+   */
   private static final long DEFAULT_GRACE = 120;
 
-  /** Their names; a cluster can do without each of them. */
+  /** The names of the copied fields, all of which are optional. */
   static final List<String> NAMES = names();
 
   private PodFields() {}
 
   private static List<String> names() {
     List<String> names = new ArrayList<>(PodSpecFields.names());
-    // Their selectors name the labels of the old pods.
+    // Not copied, because their selectors match the labels of the old pods.
     names.remove("topologySpreadConstraints");
     names.add(GRACE);
     return List.copyOf(names);
   }
 
-  /** Returns the fields that a pod template has. */
+  /** Returns the copyable fields that a pod spec sets. */
   static Map<String, Object> of(YamlNode pod) {
     Map<String, Object> fields = new LinkedHashMap<>();
     for (String name : NAMES) {

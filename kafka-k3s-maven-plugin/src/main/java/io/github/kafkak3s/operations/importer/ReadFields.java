@@ -13,13 +13,15 @@ import java.util.Map;
 import java.util.Set;
 
 /**
- * Remembers which fields of a source were read, so that the import can name every other one: what
- * is not carried over is said.
+ * Tracks which source fields were read, so that the import can list the fields it did not carry
+ * over.
  */
 final class ReadFields {
   private final Set<YamlNode> read = Collections.newSetFromMap(new IdentityHashMap<>());
 
-  /** Returns the text of the scalar at a path; empty where there is none. */
+  /**
+   * Returns the scalar at a path and marks it as read. Returns an empty string if there is none.
+   */
   String text(YamlNode from, String... path) {
     YamlNode value = from == null ? null : from.at(path);
     if (value instanceof YamlScalar) {
@@ -28,7 +30,9 @@ final class ReadFields {
     return value == null ? "" : value.textAt();
   }
 
-  /** Returns the value at a path, of which the caller reads everything; null for none. */
+  /**
+   * Returns the value at a path and marks its whole subtree as read. Returns null if there is none.
+   */
   YamlNode whole(YamlNode from, String... path) {
     YamlNode value = from == null ? null : from.at(path);
     if (value != null) {
@@ -37,14 +41,14 @@ final class ReadFields {
     return value;
   }
 
-  /** Returns the texts of the map at a path by their keys. */
+  /** Returns the map at a path as strings and marks it as read. */
   Map<String, String> texts(YamlNode from, String... path) {
     return K8sObject.texts(whole(from, path));
   }
 
   /**
-   * Returns the paths of the fields that were not read, each as short as it can be:
-   * {@code listeners[external].configuration}.
+   * Returns the shortest paths that cover all unread fields, for example {@code
+   * listeners[external].configuration}.
    */
   List<String> unread(YamlNode root) {
     List<String> paths = new ArrayList<>();
@@ -54,7 +58,7 @@ final class ReadFields {
     return paths;
   }
 
-  /** Adds what was not read below a value; returns whether anything was. */
+  /** Collects the unread paths under a value. Returns whether any part of the value was read. */
   private boolean addUnread(YamlNode value, String path, List<String> paths) {
     if (read.contains(value)) {
       return true;

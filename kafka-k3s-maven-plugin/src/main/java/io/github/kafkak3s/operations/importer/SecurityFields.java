@@ -6,7 +6,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.function.BiConsumer;
 
-/** The fields for certificates and authentication. Keys and passwords are never copied. */
+/** Builds the TLS and authentication fields. Keys and passwords are never copied. */
 final class SecurityFields {
   private static final List<String> LISTENERS = List.of("spec", "listeners");
   private static final List<String> AUTHENTICATION = List.of("spec", "authentication");
@@ -16,13 +16,13 @@ final class SecurityFields {
   private SecurityFields() {}
 
   /**
-   * Adds the fields of {@code spec} that listeners need, and returns the listeners that give no
-   * client more rights than it had.
+   * Adds the {@code spec} fields that the listeners need. Returns only the listeners that can be
+   * imported without giving any client more access.
    *
-   * @param hasAuthorizer whether the cluster checked ACLs
-   * @param hasUsers whether users with ACLs are declared: they need authentication here, even where
-   *     no listener had it
-   * @param oauth the provider of tokens as kafka.yaml declares it; empty where it is unknown
+   * @param hasAuthorizer whether the source cluster enforced ACLs
+   * @param hasUsers whether users with ACLs are declared; kafka.yaml then needs authentication even
+   * if no listener had it
+   * @param oauth the {@code oauth} field; empty if unknown
    */
   static List<ForeignListener> put(
       List<ForeignListener> listeners,
@@ -93,7 +93,9 @@ final class SecurityFields {
         .toList();
   }
 
-  /** Returns the SASL mechanisms of kafka.yaml; none where clients have certificates alone. */
+  /**
+   * Returns the SASL mechanisms for kafka.yaml, or an empty list if clients use only certificates.
+   */
   private static List<String> mechanisms(
       List<ForeignListener> listeners, Map<String, Object> oauth) {
     boolean hasTokens = !oauth.isEmpty()
@@ -109,7 +111,7 @@ final class SecurityFields {
         : hasOthers ? List.of(PASSWORDS, TOKENS) : List.of(TOKENS);
   }
 
-  /** Says where clients need another configuration than they have. */
+  /** Adds a comment if a listener's clients must change their security settings. */
   private static void compareClients(
       ForeignListener listener, List<String> mechanisms, BiConsumer<String, List<String>> remarks) {
     boolean isSame = listener.isSasl()

@@ -22,22 +22,25 @@ import java.util.Set;
 import java.util.function.IntUnaryOperator;
 
 /**
- * Reads the clusters that Strimzi runs: a {@code Kafka} with its node pools and topics, in the
- * versions v1 and v1beta2 (Strimzi's custom resource definitions).
+ * Reads Strimzi clusters: a {@code Kafka} resource with its node pools, topics and users. Supports
+ * the API versions v1 and v1beta2.
  */
 final class StrimziClusters {
   private static final String GROUP = "kafka.strimzi.io";
   private static final String OWNER = "strimzi.io/cluster";
   private static final List<String> SPEC = List.of("spec");
 
-  /** Node ids that a pool has before the next one begins, so that it can grow. */
+  /** The size of the node id range reserved for each pool, so that pools can scale up. */
   private static final int IDS_OF_POOL = 100;
 
   private static final int IMAGE_USER = 1001;
 
   private static final int MAX_NODES = 1_000;
 
-  /** What the bundle does in its own path, or Strimzi ignores beside node pools. */
+  /**
+   * Fields that are not reported as unsupported, because the generated bundle replaces them or
+   * Strimzi ignores them when node pools exist.
+   */
   private static final List<List<String>> REPLACED = List.of(
       List.of("entityOperator"),
       List.of("zookeeper"),
@@ -118,7 +121,7 @@ final class StrimziClusters {
         remarks);
   }
 
-  /** Names every field of an object that was not read. */
+  /** Adds a comment that lists the unread fields of an object. */
   private void nameUnread(K8sObject object, List<String> path) {
     List<String> unread = source.unread(object.node().at("spec"));
     if (!unread.isEmpty()) {
@@ -129,7 +132,7 @@ final class StrimziClusters {
     }
   }
 
-  /** Returns what runs, by the status; where that is not in the manifests, what is written. */
+  /** Returns the value from the resource's status if present, or else from its spec. */
   private String running(String ofStatus, String ofSpec) {
     String written = source.text(spec, ofSpec);
     String running = kafka.node().textAt("status", ofStatus);
@@ -175,10 +178,10 @@ final class StrimziClusters {
   }
 
   /**
-   * Returns the ids of a pool's nodes: those of its status, then the ones from the first that its
-   * annotation names.
+   * Maps a pool's replica index to a node id. Uses the ids in the pool's status first and continues
+   * from there. Without a status, starts at the {@code strimzi.io/next-node-ids} annotation.
    *
-   * @param otherwise the first id where the manifests name none
+   * @param otherwise the first id if the manifests specify none
    */
   private static IntUnaryOperator ids(K8sObject pool, int otherwise) {
     List<Integer> running = pool.node().itemsAt("status", "nodeIds").stream()
@@ -225,9 +228,9 @@ final class StrimziClusters {
   }
 
   /**
-   * Reads the disks of a pool.
+   * Reads the storage of a pool.
    *
-   * @param logDir the directory that Strimzi makes on each; empty for a cluster with ZooKeeper
+   * @param logDir the directory that Strimzi creates on each volume; empty for a ZooKeeper cluster
    */
   private Disk disk(YamlNode pool, String logDir) {
     YamlNode storage = pool.at("storage");
@@ -280,7 +283,7 @@ final class StrimziClusters {
     }
   }
 
-  /** Returns the objects of a kind that belong to the cluster, by their label. */
+  /** Returns the objects of a kind whose {@code strimzi.io/cluster} label names this cluster. */
   private List<K8sObject> ours(String kind) {
     return set.ofKind(kind).stream()
         .filter(object -> object.group().equals(GROUP)

@@ -16,7 +16,9 @@ import java.util.TreeMap;
 import java.util.function.BiConsumer;
 import java.util.stream.Collectors;
 
-/** Reads the listeners of Strimzi's {@code Kafka}, with the addresses that they give to clients. */
+/**
+ * Reads the listeners of a Strimzi {@code Kafka} resource, including their advertised addresses.
+ */
 final class StrimziListeners {
   private static final Set<String> INSIDE = Set.of("internal", "cluster-ip");
   private static final int HTTPS = 443;
@@ -63,7 +65,10 @@ final class StrimziListeners {
     return listeners;
   }
 
-  /** Returns the Secret with the certificate of a listener, where it has the keys of all others. */
+  /**
+   * Returns the Secret with a listener's own certificate, if it uses the standard keys {@code
+   * tls.crt} and {@code tls.key}.
+   */
   private String certificate(YamlNode listener) {
     YamlNode own = listener.at("configuration", "brokerCertChainAndKey");
     if (own == null
@@ -83,7 +88,7 @@ final class StrimziListeners {
     };
   }
 
-  /** Returns the provider of the tokens that a listener accepts, as kafka.yaml declares it. */
+  /** Returns the {@code oauth} field for the first listener that uses OAuth. */
   Map<String, Object> oauth(YamlNode kafka) {
     for (YamlNode listener : kafka.itemsAt("listeners")) {
       YamlNode authentication = listener.at("authentication");
@@ -111,7 +116,7 @@ final class StrimziListeners {
     return Map.of();
   }
 
-  /** Returns the authentication of kafka.yaml that is the same as one of Strimzi. */
+  /** Maps a Strimzi authentication type to its kafka.yaml equivalent. */
   static Optional<String> same(String type) {
     return switch (type) {
       case "tls" -> Optional.of("mutual-tls");
@@ -142,7 +147,7 @@ final class StrimziListeners {
         : Map.of();
   }
 
-  /** Returns the addresses that clients outside of Kubernetes get, by node id. */
+  /** Returns the brokers' external addresses, keyed by node id. */
   private static Map<Integer, Address> brokers(YamlNode listener, String type) {
     Map<Integer, Address> brokers = new TreeMap<>();
     for (YamlNode broker : listener.itemsAt("configuration", "brokers")) {
@@ -158,7 +163,9 @@ final class StrimziListeners {
     return brokers;
   }
 
-  /** Returns the hosts and ports that the manifests name, as the end of a sentence. */
+  /**
+   * Returns the listener's configured hosts and ports in parentheses, for appending to a comment.
+   */
   private String addresses(YamlNode listener) {
     Set<String> named = new LinkedHashSet<>();
     List<YamlNode> places = new ArrayList<>(listener.itemsAt("configuration", "brokers"));

@@ -8,9 +8,11 @@ import java.util.List;
 import java.util.Map;
 import java.util.regex.Pattern;
 
-/** Writes the permissions of each {@code KafkaUser} of Strimzi in the fields of kafka.yaml. */
+/** Converts Strimzi {@code KafkaUser} resources to kafka.yaml users. */
 final class StrimziUsers {
-  /** The name of a user; others are subjects of certificates that no KafkaUser has. */
+  /**
+   * Matches plain user names. Other super users are certificate subjects that have no KafkaUser.
+   */
   private static final Pattern NAME = Pattern.compile("[A-Za-z0-9_][A-Za-z0-9._@-]*");
 
   private final ReadFields source;
@@ -20,11 +22,11 @@ final class StrimziUsers {
   }
 
   /**
-   * Returns the fields of each user by its name.
+   * Returns the kafka.yaml fields of each user, keyed by user name.
    *
-   * @param authentication how clients authenticate in kafka.yaml
-   * @param authorization that of the {@code Kafka}; null where it has none, and every client may do
-   *     everything
+   * @param authentication the {@code authentication} value in kafka.yaml
+   * @param authorization the authorization section of the {@code Kafka} resource; null if it has
+   * none, so that all clients have full access
    */
   Map<String, Map<String, Object>> read(
       String authentication, YamlNode authorization, List<K8sObject> users) {
@@ -72,7 +74,7 @@ final class StrimziUsers {
     List<String> operations = new ArrayList<>();
     acl.itemsAt("operations")
         .forEach(each -> operations.add(UserAcls.words(source.text(each), "-")));
-    // The only form before Strimzi 0.32.
+    // Strimzi before 0.32 supports only this singular field.
     String single = source.text(acl, "operation");
     if (!single.isEmpty()) {
       operations.add(UserAcls.words(single, "-"));

@@ -19,11 +19,11 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 
-/** The objects of a bundle that kafka.yaml does not stand for. */
+/** Lists the objects and pod settings in imported manifests that kafka.yaml does not replace. */
 final class UnsupportedObjects {
   private static final int MAX_NAMED = 100;
 
-  /** What belongs to the pods of Kafka, or is generated. */
+  /** The object kinds that belong to the Kafka pods or that the plugin generates. */
   private static final Set<String> REPLACED = Set.of(
       "Namespace",
       "ConfigMap",
@@ -33,7 +33,7 @@ final class UnsupportedObjects {
       "NetworkPolicy",
       "StorageClass");
 
-  /** The fields of pods that are generated, or that the API server adds. */
+  /** The pod fields that the plugin generates or the API server adds. */
   private static final Set<String> REPLACED_FIELDS = Set.of("""
       affinity automountServiceAccountToken containers dnsPolicy enableServiceLinks hostname \
       imagePullSecrets initContainers podAntiAffinity preemptionPolicy priority \
@@ -41,30 +41,33 @@ final class UnsupportedObjects {
       volumes \
       """.split(" "));
 
-  /** The programs of init containers that prepare disk and configuration, or wait. */
+  /** Matches commands of init containers that only prepare disks or configuration, or wait. */
   private static final String PREPARING =
       "cat|chmod|chown|cp|find|kafka-storage(\\.sh)?|ls|mkdir|mv|nc|nslookup|rm|sed|sleep|touch|tr";
 
   private static final String OF_TOOLS =
       "(kubectl\\.kubernetes\\.io|checksum|prometheus\\.io)/.*|kompose\\..*|rollme";
 
-  /** The variables that Kafka's start scripts, the images and the JVM read. */
+  /** Matches the variables that Kafka's start scripts, the images or the JVM read. */
   private static final String READ = "(KAFKA|JMX|_?JAVA|JDK|LOG)_.*|TZ|EXTRA_ARGS|CLASSPATH";
 
-  /** Those of them that other fields stand for, and passwords. */
+  /** Matches the variables that kafka.yaml fields replace, and passwords. */
   private static final String TRANSLATED = "KAFKA_HEAP_OPTS|KAFKA_CREATE_TOPICS.*|.*_CLUSTER_ID"
       + "|.*_USERS?|.*_PASSWORDS?|KAFKA_ENABLE_KRAFT";
 
   private static final String LOGIN = "\\s*-D(java\\.security\\.auth\\.login\\.config"
       + "|org\\.apache\\.kafka\\.sasl\\.oauthbearer\\.allowed\\.urls)=\\S+\\s*";
 
-  /** What images make of variables for themselves, though Kafka has no such options. */
+  /** Names that look like Kafka settings but come from variables that only the image uses. */
   static final Set<String> NO_OPTIONS =
       Set.of("create.topics", "create.topics.separator", "jmx.hostname", "jmx.port");
 
   private UnsupportedObjects() {}
 
-  /** Returns which objects are still to be applied; empty where there are none. */
+  /**
+   * Returns a comment that lists everything the user must still deploy separately, or empty if
+   * there is nothing.
+   */
   static Optional<String> read(ManifestModel bundle, KafkaCluster cluster) {
     Set<K8sObject> replaced = new HashSet<>();
     bundle.topicCalls().forEach(call -> replaced.add(call.object()));
@@ -85,7 +88,7 @@ final class UnsupportedObjects {
     return sentence(List.copyOf(left));
   }
 
-  /** Returns what else is in a pod of Kafka, and the variables that its JVM reads. */
+  /** Returns the unsupported containers, fields, annotations and variables of a Kafka pod. */
   private static List<String> ofPods(KafkaNode node) {
     List<String> left = new ArrayList<>();
     for (ContainerRun run : node.runs()) {
@@ -120,7 +123,7 @@ final class UnsupportedObjects {
     return left;
   }
 
-  /** Returns the fields of a map that have a value and no counterpart. */
+  /** Returns the names of the fields that are set but have no kafka.yaml equivalent. */
   private static List<String> fields(YamlNode node) {
     List<String> fields = new ArrayList<>();
     for (YamlMap.Entry entry :
@@ -136,7 +139,7 @@ final class UnsupportedObjects {
     return fields;
   }
 
-  /** Returns the sentence that names what is left; empty where nothing is. */
+  /** Formats a list of unsupported items as a comment. Returns empty for an empty list. */
   static Optional<String> sentence(List<String> left) {
     if (left.isEmpty()) {
       return Optional.empty();

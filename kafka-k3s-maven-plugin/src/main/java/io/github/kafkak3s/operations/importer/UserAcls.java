@@ -7,7 +7,7 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.regex.Pattern;
 
-/** Writes ACLs in the fields of a user of kafka.yaml. */
+/** Converts Kafka ACLs to the fields of a kafka.yaml user. */
 final class UserAcls {
   private static final Pattern INNER_CAPITAL = Pattern.compile("(?<=[a-z])(?=[A-Z])");
   private static final String ANY_HOST = "*";
@@ -15,19 +15,19 @@ final class UserAcls {
   private UserAcls() {}
 
   /**
-   * Returns the user behind Kafka's name of a client. With a certificate that is {@code CN=} and
-   * the user's name; a longer subject stays as it is, since no user of kafka.yaml has one.
+   * Returns the user name of a Kafka principal. Strips {@code CN=} if the subject has only a common
+   * name. Longer subjects are unchanged, because no kafka.yaml user has such a subject.
    */
   static String user(String principal) {
     return principal.strip().replaceFirst("^User:", "").replaceFirst("^CN=(?=[^,+=]+$)", "");
   }
 
   /**
-   * Adds an ACL to the fields of a user: as {@code reads}, {@code writes} and the like where they
-   * say the same.
+   * Adds an ACL to a user's fields. Uses shorthand fields such as {@code reads} and {@code writes}
+   * if they are equivalent.
    *
-   * @param pattern the name of the resource, a prefix with {@code *} at its end
-   * @param host the address of the client; empty for any
+   * @param pattern the resource name, or a prefix followed by {@code *}
+   * @param host the client address; empty for any host
    */
   static void add(
       String resource,
@@ -39,7 +39,7 @@ final class UserAcls {
     boolean isForAnyHost = host.isEmpty() || host.equals(ANY_HOST);
     if (!isDenied && isForAnyHost) {
       if (operations.contains("read") || operations.contains("write")) {
-        // Kafka allows it with both.
+        // In Kafka, read and write both imply describe.
         operations.remove("describe");
       }
       if (hasField("read", resource) && operations.remove("read")) {
@@ -66,13 +66,16 @@ final class UserAcls {
     }
   }
 
-  /** Returns whether a user has a field of its own for the operation. */
+  /** Returns whether kafka.yaml has a shorthand field for an operation on a resource type. */
   private static boolean hasField(String operation, String resource) {
     return resource.equals("topic")
         || resource.equals(operation.equals("read") ? "group" : "transactional-id");
   }
 
-  /** Allows no group but those that are named: without the field it is the user's own name. */
+  /**
+   * Sets {@code groups} explicitly for consumers, because it would otherwise default to the user's
+   * name.
+   */
   static void limitGroups(Map<String, Object> fields) {
     if (fields.containsKey("reads")) {
       items(fields, "groups");
@@ -84,7 +87,10 @@ final class UserAcls {
     return (List<Object>) fields.computeIfAbsent(name, each -> new ArrayList<>());
   }
 
-  /** Writes {@code producerByteRate} as {@code producer_byte_rate}. */
+  /**
+   * Converts camel case to lower-case words with a separator, such as {@code producerByteRate} to
+   * {@code producer_byte_rate}.
+   */
   static String words(String text, String between) {
     return INNER_CAPITAL.matcher(text).replaceAll(between).toLowerCase(Locale.ROOT);
   }

@@ -13,7 +13,8 @@ import java.util.List;
 import java.util.Map;
 
 /**
- * The users that scripts create with {@code kafka-configs}, and their ACLs of {@code kafka-acls}.
+ * Reads the users that scripts create with {@code kafka-configs} and the ACLs they grant with
+ * {@code kafka-acls}.
  */
 final class UserCalls {
   private static final String CLUSTER = "--cluster";
@@ -24,7 +25,7 @@ final class UserCalls {
 
   private UserCalls() {}
 
-  /** Returns the fields of each user by its name. */
+  /** Returns the kafka.yaml fields of each user, keyed by user name. */
   static Map<String, Map<String, Object>> read(ManifestModel bundle, KafkaCluster cluster) {
     UserCalls calls = new UserCalls();
     for (Workload workload : bundle.workloads()) {
@@ -68,7 +69,10 @@ final class UserCalls {
         .toList();
   }
 
-  /** Adds an ACL; where a part is unknown, it allows nothing and denies everything. */
+  /**
+   * Adds an ACL. If its resource name or host is unknown, an allow rule is dropped and a deny rule
+   * applies to all names and hosts.
+   */
   private static void add(
       Command command,
       String resource,
@@ -88,7 +92,10 @@ final class UserCalls {
     }
   }
 
-  /** Returns the operations on a resource, with those that the tool's shortcuts stand for. */
+  /**
+   * Returns the operations on a resource, expanding the {@code --producer} and {@code --consumer}
+   * shortcuts.
+   */
   private static List<String> operations(Command command, String resource) {
     List<String> operations = new ArrayList<>();
     values(command, "--operation").forEach(name -> operations.add(UserAcls.words(name, "-")));

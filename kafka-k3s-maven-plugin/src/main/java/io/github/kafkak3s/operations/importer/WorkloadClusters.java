@@ -20,7 +20,9 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
 
-/** Reads the clusters whose pods stand in the manifests: written by hand, or by a chart. */
+/**
+ * Reads Kafka clusters from plain workload manifests, either hand-written or rendered from a chart.
+ */
 final class WorkloadClusters {
   private static final List<String> SPEC = List.of("spec");
   private static final List<String> VERSION = List.of("spec", "version");
@@ -109,7 +111,10 @@ final class WorkloadClusters {
     return written.orElse("");
   }
 
-  /** Returns where a cluster begins: for one of several overlays the overlay, not their base. */
+  /**
+   * Returns a cluster's source location. For a Kustomize overlay, returns the overlay instead of
+   * its base.
+   */
   private String place(K8sObject object) {
     String directory = bundle.set().directory();
     return directory.isEmpty() || object.file().startsWith(directory + "/")
@@ -124,7 +129,10 @@ final class WorkloadClusters {
     }
   }
 
-  /** Returns the workload's name without its role; of several, what their names begin with. */
+  /**
+   * Returns the workload name without its role suffix, or the common prefix if there are several
+   * workloads.
+   */
   private String name() {
     List<String> names =
         cluster.workloads().stream().map(workload -> workload.object().name()).toList();
@@ -148,13 +156,16 @@ final class WorkloadClusters {
           .ifPresentOrElse(
               usable -> fields.put("clusterId", usable),
               () -> remark(
-                  "The cluster has an id of its own now: %s %s (KK2111)."
+                  "The cluster gets a new id: %s %s (KK2111)."
                       .formatted(id.get(), problem.orElse("")),
                   VERSION));
     }
   }
 
-  /** Keeps an image whose contract is known where it is the release that is written. */
+  /**
+   * Keeps the source image if it is a supported image with a known Kafka release. Otherwise adds a
+   * comment.
+   */
   private void image(KafkaNode node, Map<String, Object> fields) {
     ImageRef image = node.container().image();
     Optional<KafkaImage> contract = KafkaImage.ofCluster(image.repository());
@@ -194,7 +205,8 @@ final class WorkloadClusters {
   }
 
   /**
-   * Returns the users that are known by name; those of a cluster without ACLs may do everything.
+   * Returns the users whose names are known. If the cluster has no authorizer, all become super
+   * users.
    */
   private Map<String, Map<String, Object>> users(
       boolean hasAuthorizer, List<ForeignListener> listeners) {

@@ -16,7 +16,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.function.BiConsumer;
 
-/** Reads the listeners of a cluster that clients use, inside and outside of Kubernetes. */
+/** Reads the internal and external client listeners of a cluster defined by plain workloads. */
 final class WorkloadListeners {
   private static final List<String> LISTENERS = List.of("spec", "listeners");
 
@@ -75,7 +75,9 @@ final class WorkloadListeners {
     return listeners;
   }
 
-  /** Returns whether a Service with an address of its own leads to a listener: clients use it. */
+  /**
+   * Returns whether a non-headless Service targets a listener, which indicates that clients use it.
+   */
   private boolean isServed(KafkaNode broker, NodeListener listener) {
     return bundle.servicesOf(broker.workload()).stream()
         .filter(service -> !service.isHeadless())
@@ -97,7 +99,7 @@ final class WorkloadListeners {
         openAccess);
   }
 
-  /** Returns the provider of the tokens that Kafka's own validator accepts. */
+  /** Returns the {@code oauth} field, based on the settings of Kafka's built-in token validator. */
   Map<String, Object> oauth() {
     for (KafkaNode broker : cluster.brokers()) {
       for (NodeListener listener : broker.listeners()) {

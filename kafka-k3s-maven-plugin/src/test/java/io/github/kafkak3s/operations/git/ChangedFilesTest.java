@@ -73,7 +73,7 @@ class ChangedFilesTest {
         "the clone does not have this commit. " + fetch,
         problem(List.of("git"), clone, "--output=x"));
     assertEquals(
-        "the clone does not have the commit where the branches part. " + fetch,
+        "the clone does not have the merge base of the branches. " + fetch,
         problem(List.of("git"), clone, "unrelated"));
   }
 
