@@ -4,17 +4,17 @@ import java.time.Instant;
 import java.util.regex.Pattern;
 
 /**
- * The fact that a customer has ordered something.
+ * The event that is published when a customer places an order.
  *
  * @param orderId letters, digits and hyphens
  * @param customerId letters, digits and hyphens
- * @param totalCents the sum in euro cents, not negative
+ * @param totalCents the order total in euro cents, not negative
  * @param at when the order was created
  */
 public record OrderCreated(String orderId, String customerId, long totalCents, Instant at) {
   private static final Pattern ID = Pattern.compile("[A-Za-z0-9-]{1,64}");
 
-  /** Checks ids and sum. */
+  /** Validates the IDs and the total. */
   public OrderCreated {
     if (!ID.matcher(orderId).matches() || !ID.matcher(customerId).matches()) {
       throw new IllegalArgumentException("order " + orderId + " of customer " + customerId);

@@ -7,20 +7,24 @@ import org.apache.kafka.clients.producer.ProducerRecord;
 import org.apache.kafka.clients.producer.RecordMetadata;
 
 /**
- * Publishes order events. The order's id is the key, so that the events of one order stay in order.
+ * Publishes order events. The order ID is the record key, so events for the same order keep their
+ * sequence.
  */
 public final class OrderEvents implements AutoCloseable {
-  /** Where the events go. */
+  /** The topic that order events are published to. */
   public static final String TOPIC = "orders.created";
 
   private final Producer<String, String> producer;
 
-  /** Takes a producer over; it is closed with this object. */
+  /** Creates a publisher that owns the given producer and closes it in {@link #close}. */
   public OrderEvents(Producer<String, String> producer) {
     this.producer = producer;
   }
 
-  /** Sends an event; the stage completes when the cluster has acknowledged it, or exceptionally. */
+  /**
+   * Sends an event. The returned stage completes when Kafka acknowledges the record, or completes
+   * exceptionally if the send fails.
+   */
   public CompletionStage<RecordMetadata> publish(OrderCreated event) {
     CompletableFuture<RecordMetadata> acknowledged = new CompletableFuture<>();
     producer.send(

@@ -11,12 +11,12 @@ import org.apache.kafka.common.serialization.StringSerializer;
 
 /** Publishes one order from the command line: {@code PublishOrder <order> <customer> <cents>}. */
 public final class PublishOrder {
-  /** Where the pod mounts the Secret {@code orders-user-shop}. */
+  /** The client config file, mounted from the Secret {@code orders-user-shop}. */
   private static final String CLIENT = "/etc/kafka-client/client.properties";
 
   private PublishOrder() {}
 
-  /** Runs it; {@code KAFKA_CLIENT} names another file with addresses and login. */
+  /** Publishes the order. Set {@code KAFKA_CLIENT} to use a different client config file. */
   public static void main(String[] args) throws IOException {
     if (args.length != 3) {
       System.err.println("usage: PublishOrder <order> <customer> <cents>");

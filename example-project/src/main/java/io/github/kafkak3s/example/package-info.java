@@ -1,2 +1,2 @@
-/** A service that tells others which orders were created. */
+/** An example service that publishes an event for each new order. */
 package io.github.kafkak3s.example;

@@ -26,7 +26,10 @@ import org.apache.kafka.common.serialization.StringDeserializer;
 import org.apache.kafka.common.serialization.StringSerializer;
 import org.junit.jupiter.api.Test;
 
-/** Against the brokers of kafka.yaml, which {@code kafka-k3s:start} has started for this module. */
+/**
+ * Tests the publisher against the brokers from kafka.yaml, which {@code kafka-k3s:start} runs for
+ * this module.
+ */
 class OrderEventsIT {
   private static final int ORDERS = 1_000;
   private static final Duration LIMIT = Duration.ofSeconds(60);
@@ -55,7 +58,7 @@ class OrderEventsIT {
         OrderCreated order = new OrderCreated("o-" + i, "c-7", 1999, Instant.now());
         acknowledged.add(events.publish(order).toCompletableFuture());
         if (i == ORDERS / 2) {
-          // What was sent before has arrived, what is sent now meets two brokers of three.
+          // Wait for the first half, then send the rest with only two of three brokers running.
           CompletableFuture.allOf(acknowledged.toArray(CompletableFuture[]::new))
               .join();
           kill("orders-1");
@@ -70,7 +73,7 @@ class OrderEventsIT {
         new KafkaProducer<>(client(user), new StringSerializer(), new StringSerializer()));
   }
 
-  /** Returns the addresses and the login of a user of kafka.yaml. */
+  /** Loads the client config (bootstrap servers and credentials) for a user from kafka.yaml. */
   private static Properties client(String user) throws IOException {
     return load(Path.of(System.getProperty("kafka-k3s.users"), user + ".properties"));
   }
@@ -83,7 +86,7 @@ class OrderEventsIT {
     return properties;
   }
 
-  /** Ends the process of a broker as a failing machine would. */
+  /** Kills a broker process to simulate a Kubernetes node failure. */
   private static void kill(String pod) throws IOException {
     Properties pods = load(Path.of("target/kafka-k3s/local/pods.properties"));
     long pid = Long.parseLong(pods.getProperty(pod + ".pid"));

@@ -7,9 +7,9 @@ import java.nio.file.Path;
 import java.util.List;
 
 /**
- * The memory that is left for brokers, in MiB: what the kernel thinks new processes can have, or
- * the rest of a control group's limit where that is less. Where the system does not say (Linux
- * does), it is taken for unlimited.
+ * Measures the memory available for local brokers, in MiB. The result is the kernel's {@code
+ * MemAvailable} or the remaining cgroup limit, whichever is lower. On systems other than Linux,
+ * memory is treated as unlimited.
  */
 final class AvailableMemory {
   private static final long UNLIMITED = Long.MAX_VALUE;
@@ -18,18 +18,18 @@ final class AvailableMemory {
   private final Path proc;
   private final Path groups;
 
-  /** Makes one that reads a root's {@code proc} and {@code sys/fs/cgroup}. */
+  /** Creates an instance that reads {@code proc} and {@code sys/fs/cgroup} under the given root. */
   AvailableMemory(Path root) {
     this.proc = root.resolve("proc");
     this.groups = root.resolve("sys").resolve("fs").resolve("cgroup");
   }
 
   /**
-   * Refuses a cluster that does not fit.
+   * Throws an exception if the cluster needs more memory than is available.
    *
-   * @param needed the sum, in MiB
-   * @param sum how it comes about, in words
-   * @param help what to do, as a sentence
+   * @param needed the total memory required, in MiB
+   * @param sum a description of the processes that make up the total
+   * @param help a sentence that suggests a fix
    */
   void refuse(long needed, String sum, String help) throws LocalException {
     if (available() < needed) {
@@ -38,12 +38,12 @@ final class AvailableMemory {
     }
   }
 
-  /** Returns what is left. */
+  /** Returns the available memory in MiB. */
   long available() {
     long available = number(proc.resolve("meminfo"), "MemAvailable:", UNLIMITED) / 1024;
     available = Math.min(available, left(groups));
     available = Math.min(available, left(groups.resolve("memory")));
-    // The groups of this process, from its own one up to the root.
+    // Check each cgroup of this process, from the innermost up to the root.
     for (String line : lines(proc.resolve("self").resolve("cgroup"))) {
       String[] parts = line.split(":", 3);
       if (parts.length == 3 && (parts[1].isEmpty() || parts[1].contains("memory"))) {
@@ -58,7 +58,7 @@ final class AvailableMemory {
     return available;
   }
 
-  /** Returns what one group leaves; what it holds of files can be given back. */
+  /** Returns the free memory of a cgroup in MiB. Inactive page cache counts as free. */
   private static long left(Path group) {
     boolean isSecond = Files.isReadable(group.resolve("memory.max"));
     long limit =
@@ -70,7 +70,7 @@ final class AvailableMemory {
     return limit == UNLIMITED || used < 0 ? UNLIMITED : Math.max(0, limit - used + files) / MIB;
   }
 
-  /** Returns the number in the first line that begins so. */
+  /** Parses the number in the first line with the given prefix, or returns {@code otherwise}. */
   private static long number(Path file, String start, long otherwise) {
     return lines(file).stream()
         .filter(line -> line.startsWith(start))

@@ -10,13 +10,17 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.TimeUnit;
 
 /**
- * The child processes of one run. They end with this process, whatever it dies of, since their
- * standard input ends then ({@link io.github.kafkak3s.brokers.local.child.ParentWatch}).
+ * Launches and tracks the child processes of a local cluster. Each child exits when its standard
+ * input closes, so it cannot outlive this JVM even after a crash. See {@link
+ * io.github.kafkak3s.brokers.local.child.ParentWatch}.
  */
 final class Children implements AutoCloseable {
   private static final long TIMEOUT_SECONDS = 30;
 
-  /** Without them a process reads no file whose name is not ASCII, or (Windows) has no network. */
+  /**
+   * Environment variables that child processes inherit. They are needed for non-ASCII file names
+   * and, on Windows, for networking.
+   */
   private static final Set<String> OF_THE_MACHINE =
       Set.of("LANG", "LC_ALL", "LC_CTYPE", "TZ", "SystemRoot", "SYSTEMROOT");
 
@@ -26,7 +30,7 @@ final class Children implements AutoCloseable {
   /**
    * Starts a process whose output is appended to a file.
    *
-   * @param environment its variables beside those of the machine
+   * @param environment variables to set in addition to the inherited variables
    */
   synchronized Process launch(
       List<String> command, Path workDirectory, Map<String, String> environment, Path output)
@@ -38,7 +42,7 @@ final class Children implements AutoCloseable {
     return launch(builder, environment);
   }
 
-  /** Starts a process whose output the caller reads; its errors are appended to a file. */
+  /** Starts a process whose stdout is read by the caller and whose stderr is appended to a file. */
   synchronized Process launch(List<String> command, Path workDirectory, Path errors)
       throws LocalException {
     ProcessBuilder builder = new ProcessBuilder(command)
@@ -64,7 +68,7 @@ final class Children implements AutoCloseable {
     }
   }
 
-  /** Returns whether none is started any more. */
+  /** Returns whether {@link #close} has been called, after which no process can be launched. */
   synchronized boolean isClosed() {
     return isClosed;
   }

@@ -22,11 +22,13 @@ import java.util.zip.CheckedInputStream;
 import java.util.zip.CheckedOutputStream;
 
 /**
- * An archive of loaded classes (JEP 350) by which the JVMs of a Kafka release start with two thirds
- * of the processor time. A broker of an earlier run has written it when it ended in order; it is
- * kept beside the jars in the local repository and holds for one Java and one class path. Without
- * it, or where it cannot be read or written, everything works as well. Safe for use by several
- * threads and processes.
+ * A class data sharing (CDS) archive (JEP 350) that cuts the startup CPU time of Kafka JVMs by
+ * about a third.
+ *
+ * <p>A broker writes the archive when it shuts down cleanly, and later runs reuse it. The archive
+ * is stored next to the jars in the local Maven repository and is valid for one JDK and one class
+ * path. Brokers still work if it is missing or cannot be read or written. This class is safe for
+ * concurrent use by threads and processes.
  */
 final class ClassArchive {
   private static final String SUFFIX = ".jsa";
@@ -35,7 +37,9 @@ final class ClassArchive {
   private static final int MAX_ARCHIVES = 4;
   private static final Duration GIVEN_UP = Duration.ofHours(1);
 
-  /** What the JVM says of classes that cannot be archived, or of an archive that does not fit. */
+  /**
+   * Suppresses JVM warnings about classes that cannot be archived and about mismatched archives.
+   */
   private static final String SILENT = "-Xlog:cds*=off";
 
   private final Optional<Path> directory;
@@ -45,14 +49,14 @@ final class ClassArchive {
   private final AtomicBoolean isRecording;
 
   /**
-   * Looks for the archive of a class path.
+   * Looks up the archive for a class path.
    *
-   * @param jars the class path, and where archives are kept
-   * @param scratch a directory of this run that goes with it
-   * @param isToBeRecorded whether one is made where there is none
+   * @param jars the class path and the archive directory
+   * @param scratch a temporary directory that is deleted after this run
+   * @param isToBeRecorded whether to create an archive if none exists
    */
   ClassArchive(KafkaJars jars, Path scratch, boolean isToBeRecorded) {
-    // The JVM archives classes from jars alone, and ends where a directory is among them.
+    // The JVM only archives classes from jars, and exits if the class path contains a directory.
     this.directory =
         jars.archives().filter(each -> jars.classPath().stream().allMatch(Files::isRegularFile));
     this.key = key(jars.classPath());
@@ -62,7 +66,9 @@ final class ClassArchive {
         new AtomicBoolean(directory.isEmpty() || archive.isPresent() || !isToBeRecorded);
   }
 
-  /** Returns what the JVM itself compares, so that archives of others are not even tried. */
+  /**
+   * Hashes the JDK and jar attributes that the JVM validates, so mismatched archives are skipped.
+   */
   private static String key(List<Path> classPath) {
     Checksum sum = new Checksum();
     for (String property :
@@ -76,13 +82,13 @@ final class ClassArchive {
             .add(Long.toString(Files.getLastModifiedTime(each).toMillis()));
       }
     } catch (IOException e) {
-      // A missing jar is reported where it is needed.
+      // A missing jar is reported later, when it is used.
       sum.add("missing");
     }
     return sum.hex().substring(0, KEY);
   }
 
-  /** A JVM trusts what it maps: of a file that was cut or changed it dies. */
+  /** Finds an archive with a valid checksum. The JVM crashes on a truncated or corrupt archive. */
   private Optional<Path> find(Path place) {
     for (Path each : files(place, SUFFIX)) {
       String name = each.getFileName().toString();
@@ -93,7 +99,7 @@ final class ClassArchive {
             return Optional.of(each);
           }
         } catch (IOException e) {
-          // As if it were not there.
+          // Treat an unreadable archive as missing.
           continue;
         }
         delete(each);
@@ -114,7 +120,7 @@ final class ClassArchive {
     return sum.getValue();
   }
 
-  /** Returns the files of a kind, the one that was used last first. */
+  /** Lists the files with the given suffix, most recently used first. */
   private static List<Path> files(Path place, String suffix) {
     try (Stream<Path> files = Files.list(place)) {
       return files
@@ -138,18 +144,18 @@ final class ClassArchive {
     try {
       Files.deleteIfExists(file);
     } catch (IOException e) {
-      // Another process uses it.
+      // The file is in use by another process.
     }
   }
 
-  /** Returns the options of every JVM of the class path. */
+  /** Returns the JVM options that load the archive, or an empty list if no archive exists. */
   List<String> options() {
     return archive.map(file -> List.of("-XX:SharedArchiveFile=" + file, SILENT)).orElse(List.of());
   }
 
   /**
-   * Returns the option by which a JVM writes the archive when it ends in order: for the first that
-   * asks, where there is none; otherwise none.
+   * Returns the JVM options that write the archive on a clean exit. Only the first caller gets
+   * them, and only if no archive exists yet; other callers get an empty list.
    */
   List<String> recording() {
     return isRecording.compareAndSet(false, true)
@@ -157,12 +163,12 @@ final class ClassArchive {
         : List.of();
   }
 
-  /** Has none made: there is too little memory for it. */
+  /** Disables archive creation. Called when memory is too low to write an archive. */
   void forgo() {
     isRecording.set(true);
   }
 
-  /** Keeps what a JVM has written that has ended in order, for later runs. */
+  /** Saves the archive written by a cleanly stopped JVM, so that later runs can use it. */
   void keep() {
     if (directory.isEmpty() || !Files.isRegularFile(recorded)) {
       return;
@@ -183,7 +189,7 @@ final class ClassArchive {
     }
   }
 
-  /** Removes all but the last few, and what was never finished. */
+  /** Deletes all but the most recently used archives, and any abandoned temporary files. */
   private static void tidy(Path place) {
     files(place, SUFFIX).stream().skip(MAX_ARCHIVES).forEach(ClassArchive::delete);
     Instant since = Instant.now().minus(GIVEN_UP);

@@ -20,7 +20,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 
-/** Writes the files of a cluster's pods and plans their processes. */
+/** Writes the files for each pod of a local cluster and builds the pods' command lines. */
 record ClusterBuilder(
     KafkaJars jars,
     LocalSettings settings,
@@ -30,26 +30,27 @@ record ClusterBuilder(
     TestCredentials credentials,
     LocalChanges changes) {
   /**
-   * Resident memory of a pod beyond its heap, in MiB, and of the rehearsal's own client: measured.
+   * Measured memory of a broker beyond its heap, in MiB. The next two constants cover a controller
+   * and the rehearsal client.
    */
   private static final int BROKER_MORE = 34;
 
   private static final int CONTROLLER_MORE = 2;
   private static final int CLIENT = 150;
 
-  /** What a broker takes beyond that while it writes the archive of its classes: measured. */
+  /** Measured extra memory that a broker uses while writing the CDS archive, in MiB. */
   private static final int ARCHIVE = 180;
 
-  /** What a pod writes in its first minutes, in MiB: Kafka's indexes are mostly holes. */
+  /** Disk space that a pod uses in its first minutes, in MiB. Kafka's index files are sparse. */
   private static final int DISK = 8;
 
-  /** How many partitions the topics have that the first use of a group or a transaction makes. */
+  /** The config properties for the partition counts of the offsets and transaction state topics. */
   private static final List<String> OWN_PARTITIONS =
       List.of("offsets.topic.num.partitions", "transaction.state.log.num.partitions");
 
   private static final String LOCALHOST = "127.0.0.1";
 
-  /** Returns the nodes that are run. */
+  /** Returns the Kafka nodes to run locally, after validating their pod names. */
   static List<KafkaNode> nodes(KafkaCluster cluster, LocalSettings settings) throws LocalException {
     List<KafkaNode> nodes = settings.fold() ? List.of(SingleNode.node(cluster)) : cluster.nodes();
     Set<String> names = new HashSet<>();
@@ -57,7 +58,7 @@ record ClusterBuilder(
       K8sObject object = node.workload().object();
       Optional<String> fault = Names.dnsSubdomain(object.name());
       if (fault.isPresent()) {
-        // It would become that of a directory, wherever it leads to.
+        // The name becomes a directory name, so an invalid name could escape the run directory.
         throw new LocalException(
             object.placeOf("metadata", "name") + ": the name of " + object.displayName() + " is "
                 + fault.get() + ", so Kubernetes creates no pod for it. Correct it.");
@@ -71,7 +72,7 @@ record ClusterBuilder(
     return nodes;
   }
 
-  /** Returns what of the bundle is not run, as sentences. */
+  /** Describes each part of the bundle that is not run locally. */
   static List<String> leftOut(ManifestModel bundle, KafkaCluster cluster, List<KafkaNode> nodes) {
     List<String> sentences = new ArrayList<>();
     List<String> others = cluster.nodes().stream()
@@ -104,7 +105,7 @@ record ClusterBuilder(
     return List.copyOf(sentences);
   }
 
-  /** Takes addresses or ports for the nodes. */
+  /** Reserves loopback addresses or ports for the Kafka nodes. */
   static Network network(
       ManifestModel bundle, KafkaCluster cluster, List<KafkaNode> nodes, LocalSettings settings)
       throws LocalException {
@@ -114,7 +115,7 @@ record ClusterBuilder(
     };
   }
 
-  /** Writes everything and returns what is to be run. */
+  /** Writes the files of all pods and returns a launch plan for each pod. */
   List<PodPlan> build(JavaCommand java) throws LocalException, IOException {
     List<PodBuilder> builders = new ArrayList<>();
     for (KafkaNode node : nodes) {
@@ -151,8 +152,8 @@ record ClusterBuilder(
         plans.add(builder.build(java, hosts, logging, network));
       } catch (InvalidPathException e) {
         throw new LocalException(node.start().place() + ": pod " + node.podName() + " names \""
-            + Texts.visible(e.getInput()) + "\", which no path on this machine can have in it ("
-            + e.getReason() + "). Name another one.");
+            + Texts.visible(e.getInput()) + "\", which is not a valid path on this machine ("
+            + e.getReason() + "). Use a different path.");
       }
     }
     checkDisk(plans.size());
@@ -161,9 +162,8 @@ record ClusterBuilder(
   }
 
   /**
-   * Gives each broker one partition of each of Kafka's own topics to lead, in place of 50 for all,
-   * where nobody has chosen how many: a log that is made or loaded asks the disk several times to
-   * keep what it writes.
+   * Reduces the internal topics from 50 partitions to one per broker, unless the count is set
+   * explicitly. Creating or loading each partition log costs several fsync calls.
    */
   private static void keepOwnTopicsSmall(List<ServerFile> servers) throws LocalException {
     List<ServerFile> brokers = new ArrayList<>();
@@ -180,7 +180,7 @@ record ClusterBuilder(
           broker.replace(
               option,
               Integer.toString(brokers.size()),
-              "one per broker shows the same, and a hundred logs take longer");
+              "one partition per broker behaves the same and starts faster");
         }
       }
     }
@@ -192,7 +192,9 @@ record ClusterBuilder(
     return lines;
   }
 
-  /** Returns the names that lead to a pod, {@code localhost} as well: clients may be anywhere. */
+  /**
+   * Returns the host names that resolve to a pod, including {@code localhost} for local clients.
+   */
   private Set<String> names(KafkaNode node) {
     Set<String> names = new LinkedHashSet<>();
     for (String line : hosts(node)) {
@@ -204,7 +206,10 @@ record ClusterBuilder(
     return names;
   }
 
-  /** On a full disk brokers would fail late, as if it were the bundle's fault. */
+  /**
+   * Fails early on a full disk. Otherwise brokers would fail later and the bundle would look
+   * broken.
+   */
   private void checkDisk(int pods) throws LocalException, IOException {
     long left = Files.getFileStore(directory).getUsableSpace() >> 20;
     if (left < (long) pods * DISK) {

@@ -10,15 +10,15 @@ import java.util.Optional;
 import java.util.concurrent.TimeUnit;
 
 /**
- * What formats a pod's empty disks.
+ * The step that formats a pod's empty disks before Kafka starts.
  *
- * @param command the command line; empty where nothing formats
- * @param environment its variables
- * @param isOnlyForEmptyDisks whether it is called only where a disk is empty
- * @param guard what is said where a script's policy was seen to let no empty disk be formatted
- * @param program the command line of the program that waits until an empty disk may be formatted;
- *     empty where the script has none
- * @param reads the files of which depends what it does with a formatted disk
+ * @param command the format command line; empty if the pod never formats its disks
+ * @param environment the environment variables for the command
+ * @param isOnlyForEmptyDisks whether the command runs only when a disk is unformatted
+ * @param guard the message to log if the script's policy forbids formatting an empty disk
+ * @param program the command line of the program that waits until formatting an empty disk is safe;
+ * empty if the script does not use it
+ * @param reads the input files that determine how the command treats a formatted disk
  */
 record FormatStep(
     List<String> command,
@@ -31,21 +31,21 @@ record FormatStep(
   private static final String ALREADY = "already formatted";
   private static final String METADATA = "__cluster_metadata-0";
 
-  /** Nothing formats. */
+  /** The step for a pod that never formats its disks. */
   static final FormatStep NOTHING =
       new FormatStep(List.of(), Map.of(), false, Optional.empty(), List.of(), List.of());
 
-  /** Returns whether every start of the pod calls it, formatted disks or not. */
+  /** Returns whether the command runs on every pod start, even if the disks are formatted. */
   boolean isOfEveryStart() {
     return !command.isEmpty() && !isOnlyForEmptyDisks;
   }
 
   /**
-   * Carries it out; returns what it said where it refused.
+   * Runs the format step. Returns the error output if formatting failed or was refused.
    *
-   * @param isForming whether the pod has never been formatted: there is no cluster yet then that a
-   *     new disk could harm
-   * @param log the pod's log, to which it writes
+   * @param isForming whether the pod has never been formatted, in which case no cluster exists yet
+   * that an empty disk could harm
+   * @param log the pod's log file, which receives the output
    */
   Optional<String> run(
       Children children, Path directory, List<Path> disks, Path log, boolean isForming)
@@ -73,7 +73,7 @@ record FormatStep(
       try {
         if (!process.waitFor(TIMEOUT_SECONDS, TimeUnit.SECONDS)) {
           throw new LocalException("The format step did not end within " + TIMEOUT_SECONDS
-              + " s; what it said is in " + log + ".");
+              + " s; its output is in " + log + ".");
         }
       } finally {
         process.destroyForcibly();
@@ -86,7 +86,7 @@ record FormatStep(
     }
   }
 
-  /** Returns what the program says where it still waits in the end. */
+  /** Runs the empty-disk check and returns its output if it fails or times out. */
   private Optional<String> await(Children children, Path directory, Path log)
       throws LocalException, InterruptedException, IOException {
     long before = Files.exists(log) ? Files.size(log) : 0;

@@ -13,8 +13,9 @@ import java.util.Map;
 import java.util.Optional;
 
 /**
- * Makes the format steps of pods. No script of a bundle is ever executed here: what it was seen to
- * do is done by Kafka's own tool, and by the plugin's program that asks the other controllers.
+ * Creates the format step for each pod. Scripts from the bundle are never executed. Their analyzed
+ * behaviour is reproduced with Kafka's storage tool and the plugin's empty-disk check, which
+ * queries the other controllers.
  */
 record FormatSteps(
     JavaCommand java, Path hosts, TestCredentials credentials, LocalSettings settings) {
@@ -23,10 +24,10 @@ record FormatSteps(
   private static final List<String> HEAP = List.of("-Xmx96m");
 
   /**
-   * Makes the step of a pod.
+   * Creates the format step for a pod.
    *
    * @param file the properties file that Kafka reads
-   * @param environment the variables that the file asks for
+   * @param environment the environment variables that the file references
    */
   FormatStep of(KafkaNode node, Path file, Map<String, String> environment) throws LocalException {
     FormatCommand format = node.format();
@@ -55,9 +56,11 @@ record FormatSteps(
         List.of(file));
   }
 
-  /** Returns the program of a generated bundle, which the plugin has as well. */
+  /**
+   * Returns the command line of the empty-disk check that generated bundles run, or an empty list.
+   */
   private List<String> program(KafkaNode node, Path file) {
-    // Without addresses of their own, controllers cannot be told apart.
+    // The check can only distinguish controllers if each has its own address.
     boolean canAsk = settings.hasOwnAddresses() && !settings.fold();
     String policy = file.resolveSibling("format.policy").toString();
     return canAsk && node.format().guard() == FormatCommand.Guard.CONTROLLERS
@@ -76,7 +79,10 @@ record FormatSteps(
             + " formats its disk with is not in the manifests. Write it there."));
   }
 
-  /** Returns the words after {@code format} with the file, and without what cannot be done here. */
+  /**
+   * Returns the arguments of {@code kafka-storage format}, rewritten to use the local config file
+   * and without options that do not apply locally.
+   */
   private List<String> observed(KafkaNode node, Path file) throws LocalException {
     List<String> seen = credentials.formatWords(node, node.format().arguments());
     List<String> words = new ArrayList<>();
@@ -102,7 +108,7 @@ record FormatSteps(
           i = end - 1;
         }
         case "--standalone", "-s", "--no-initial-controllers", "-N" -> {
-          // A static quorum goes with none of them.
+          // These flags are not valid with a static quorum.
           if (!settings.fold() && !DynamicQuorum.has(node)) {
             words.add(word);
           }
@@ -129,7 +135,7 @@ record FormatSteps(
     }
   }
 
-  /** Returns what a pod says whose script was seen to format no empty disk of a controller. */
+  /** Returns the message to log if the pod's script forbids formatting an empty controller disk. */
   private static Optional<String> guard(KafkaNode node) {
     FormatCommand format = node.format();
     boolean isShut = format.guard() == FormatCommand.Guard.POLICY;

@@ -16,8 +16,8 @@ import java.util.Set;
 import java.util.function.Function;
 
 /**
- * What the cluster's DNS answers to the pods of one namespace, as lines of a hosts file: Services
- * by their names with and without namespace and domain, and behind a headless Service its pods.
+ * Builds hosts file lines that emulate cluster DNS for one namespace. They cover the short and
+ * qualified names of each Service, and the pod names under a headless Service.
  */
 final class HostsFile {
   private final ManifestModel bundle;
@@ -34,7 +34,7 @@ final class HostsFile {
     this.domain = bundle.dns().domain();
   }
 
-  /** Returns the lines that hold for every pod and client; {@code address} gives a pod's. */
+  /** Returns the lines shared by all pods and clients; {@code address} maps a pod to its IP. */
   List<String> lines(List<KafkaNode> nodes, Function<KafkaNode, String> address) {
     Set<String> lines = new LinkedHashSet<>();
     for (Service service : bundle.services()) {
@@ -52,7 +52,7 @@ final class HostsFile {
     return List.copyOf(lines);
   }
 
-  /** Returns the line of a pod's own {@code /etc/hosts} that names it. */
+  /** Returns the {@code /etc/hosts} line that Kubernetes writes for the pod's own host name. */
   String ownLine(KafkaNode node, String address) {
     String service = node.workload().subdomain();
     String full = service.isEmpty()
@@ -61,14 +61,14 @@ final class HostsFile {
     return address + " " + full + node.podName();
   }
 
-  /** Returns whether only the cluster's own DNS could know a name. */
+  /** Returns whether a host name can only be resolved by cluster DNS. */
   boolean isOfCluster(String host) {
     return !HostForm.isLoopback(host)
         && (host.indexOf('.') < 0
             || bundle.dns().resolve(host, cluster.namespace()).isOfCluster());
   }
 
-  /** Returns the sentence for each Service whose port is another than the pods'. */
+  /** Describes each Service port that differs from its target port and so is not simulated. */
   List<String> untried() {
     List<String> sentences = new ArrayList<>();
     for (Service service : bundle.services()) {
@@ -89,7 +89,7 @@ final class HostsFile {
     return List.copyOf(sentences);
   }
 
-  /** The names by which pods of the namespace find it, the full one first. */
+  /** Returns the DNS names that resolve within the namespace, fully qualified name first. */
   private String names(String name) {
     String inNamespace = name + "." + namespace;
     return String.join(

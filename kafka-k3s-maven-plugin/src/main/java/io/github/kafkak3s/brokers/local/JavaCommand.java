@@ -10,23 +10,24 @@ import java.util.List;
 import java.util.stream.Collectors;
 
 /**
- * Command lines of child processes. The class path stands in a file, so that a command line stays
- * short and the run's directory is seen in it.
+ * Builds the command lines of child JVMs. The class path is passed in an argument file, which keeps
+ * the command line short enough for the run directory to be visible in process listings.
  *
- * @param program the path of {@code java}
- * @param classPath the file of arguments that holds the class path
- * @param scratch the directory of temporary files: what a killed process leaves there goes with it
- * @param archive the archive of the class path
+ * @param program the path of the {@code java} executable
+ * @param classPath the argument file that contains the class path
+ * @param scratch the temporary directory, whose deletion also removes files left by killed
+ * processes
+ * @param archive the CDS archive for the class path
  */
 record JavaCommand(String program, Path classPath, Path scratch, ClassArchive archive) {
-  /** Start fast and stay small; none of them is known to Kafka. */
+  /** JVM options for fast startup and low memory use. They do not affect Kafka's behaviour. */
   static final List<String> SMALL =
       List.of("-XX:+UseSerialGC", "-XX:TieredStopAtLevel=1", "-Xshare:auto", "-XX:-UsePerfData");
 
   /**
-   * Writes the class path into a directory, for the Java that runs this process.
+   * Writes the class path file into a directory and returns a builder that uses the current JDK.
    *
-   * @param isToBeRecorded whether an archive of classes is made where there is none
+   * @param isToBeRecorded whether to create a CDS archive if none exists
    */
   static JavaCommand of(KafkaJars kafka, Path directory, boolean isToBeRecorded)
       throws IOException {
@@ -34,7 +35,8 @@ record JavaCommand(String program, Path classPath, Path scratch, ClassArchive ar
         .map(each -> each.toAbsolutePath().toString())
         .collect(Collectors.joining(File.pathSeparator));
     Path file = directory.resolve("classpath");
-    // In quotes a backslash escapes (the java tool's page, "Command-Line Argument Files").
+    // Backslash is an escape character inside quotes (see "Command-Line Argument Files" in the java
+    // man page).
     Files.writeString(file, "-cp\n\"" + path.replace("\\", "\\\\").replace("\"", "\\\"") + "\"\n");
     Path scratch = Files.createDirectories(directory.resolve("tmp"));
     return new JavaCommand(
@@ -45,19 +47,19 @@ record JavaCommand(String program, Path classPath, Path scratch, ClassArchive ar
   }
 
   /**
-   * Returns the command line that runs a main class and ends with this process.
+   * Returns a command line that runs a main class in a JVM that exits with this process.
    *
-   * @param options options of the JVM, the heap among them
-   * @param hosts the file that host names are looked up in
+   * @param options JVM options, including the heap size
+   * @param hosts the hosts file used for name resolution
    */
   List<String> line(List<String> options, Path hosts, String mainClass, List<String> arguments) {
     List<String> line = new ArrayList<>();
     line.add(program);
-    // Names are looked up in this file alone, without any DNS behind it. It comes first: of a long
-    // command line systems show the beginning only, and the directory must be seen.
+    // Resolve names from this file only, with no DNS fallback. This option comes first because
+    // systems truncate long command lines, and the run directory must stay visible.
     line.add("-Djdk.net.hosts.file=" + hosts);
     line.add("-Djava.io.tmpdir=" + scratch);
-    // As in an image. SCRAM authentication fails where the locale has digits of its own.
+    // Match the container images. SCRAM authentication fails in locales with non-ASCII digits.
     line.add("-Duser.language=en");
     line.addAll(SMALL);
     line.addAll(archive.options());

@@ -6,18 +6,19 @@ import io.github.kafkak3s.manifests.nodes.KafkaNode;
 import io.github.kafkak3s.manifests.nodes.NodeListener;
 import java.util.List;
 
-/** Whether the Java of this computer can run a release of Kafka. */
+/** Checks that the current JDK can run a Kafka release. */
 final class JavaSupport {
-  /** The first Java without {@code Subject.getSubject} (JEP 411 and 486). */
+  /** The first Java version that does not support {@code Subject.getSubject} (JEP 411 and 486). */
   private static final int WITHOUT_SUBJECT = 23;
 
   private JavaSupport() {}
 
   /**
-   * Checks it before anything starts: such brokers start, and authenticate nobody.
+   * Checks compatibility before startup, because affected brokers start normally but cannot
+   * authenticate any client.
    *
-   * @param java the major version
-   * @throws LocalException where it cannot; the message says what to do
+   * @param java the major Java version
+   * @throws LocalException if this Java version is unsupported; the message suggests a fix
    */
   static void check(KafkaRelease release, List<KafkaNode> nodes, int java) throws LocalException {
     if (java >= WITHOUT_SUBJECT

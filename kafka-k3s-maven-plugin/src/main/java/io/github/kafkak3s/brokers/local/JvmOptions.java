@@ -11,7 +11,7 @@ import java.util.Optional;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
-/** The options of a pod's JVM on this machine. */
+/** Builds the JVM options for running a pod locally. */
 record JvmOptions(
     KafkaNode node, PodVariables variables, PodPaths paths, LocalChanges replacements) {
   private static final long MIB = 1 << 20;
@@ -20,12 +20,12 @@ record JvmOptions(
   private static final Pattern MAX_HEAP = Pattern.compile("-Xmx([0-9]{1,12})([kKmMgGtT]?)");
 
   /**
-   * Returns the options.
+   * Returns the pod's JVM options.
    *
-   * @param settings the heap that was asked for in place of the bundle's, among others
-   * @param logs the directory of what a configuration of the logging may write
-   * @param logging the configuration of the logging where the bundle brings none
-   * @throws LocalException where no broker can start with the heap that was asked for
+   * @param settings the local settings, which may override the bundle's heap size
+   * @param logs the directory for log files
+   * @param logging the logging configuration to use if the bundle has none
+   * @throws LocalException if the requested heap is too small for a broker to start
    */
   List<String> of(LocalSettings settings, Path logs, DefaultLogging logging) throws LocalException {
     refuseSmallHeap(settings);
@@ -55,7 +55,7 @@ record JvmOptions(
     return options;
   }
 
-  /** Returns the largest heap, in MiB. */
+  /** Returns the {@code -Xmx} value of the given options, in MiB. */
   static int heapOf(List<String> options) {
     return options.stream()
         .map(JvmOptions::mebibytes)
@@ -89,8 +89,8 @@ record JvmOptions(
   }
 
   /**
-   * A bundle's heap that is smaller than the small profile stays: whether Kafka starts with it is
-   * worth knowing.
+   * Returns the {@code -Xmx} option. If the bundle's heap is below the local default, it is kept,
+   * so the run shows whether Kafka can start with it.
    */
   private String heap(Optional<String> asked) {
     List<String> written = words("KAFKA_HEAP_OPTS");
@@ -120,7 +120,7 @@ record JvmOptions(
     return node.isBroker() ? Math.max(BROKER, cleaner() + CONTROLLER) : CONTROLLER;
   }
 
-  /** Returns what a broker's log cleaner takes at the start, in MiB. */
+  /** Returns the memory that a broker's log cleaner allocates at startup, in MiB. */
   private int cleaner() {
     long buffer = node.effective().assumed().number("log.cleaner.dedupe.buffer.size");
     return (int) Math.min(buffer / MIB, 1 << 20);
@@ -131,13 +131,15 @@ record JvmOptions(
     if (!matcher.matches()) {
       return Optional.empty();
     }
-    // The power of 1024; 0 for bytes, which have no letter.
+    // The exponent of 1024; 0 for plain bytes, which have no suffix.
     int unit = " kmgt".indexOf(matcher.group(2).toLowerCase(Locale.ROOT));
     double bytes = Long.parseLong(matcher.group(1)) * Math.pow(1024, unit);
     return Optional.of((int) Math.min(Integer.MAX_VALUE, Math.max(1, bytes / MIB)));
   }
 
-  /** Returns what makes the JVM read the bundle's configuration of the logging, or ours. */
+  /**
+   * Returns the JVM option that selects the bundle's logging configuration, or else the default.
+   */
   private String logging(DefaultLogging otherwise) {
     List<String> written = words("KAFKA_LOG4J_OPTS");
     for (String word : written) {

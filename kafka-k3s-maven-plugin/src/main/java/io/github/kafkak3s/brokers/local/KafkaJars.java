@@ -7,14 +7,12 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * What a Kafka release runs with.
+ * The jars needed to run a Kafka release locally.
  *
- * @param release the release
- * @param jars its jars and those that they need, a binding of the logging among them, in the order
- *     of the class path
+ * @param release the Kafka release
+ * @param jars Kafka's jars and their dependencies, including a logging binding, in class path order
  * @param children the jar or directory with the classes of {@code local.child}
- * @param archives the directory in which archives of loaded classes are kept from run to run; empty
- *     for none
+ * @param archives the directory that stores CDS archives between runs; empty to disable them
  */
 public record KafkaJars(
     KafkaRelease release, List<Path> jars, Path children, Optional<Path> archives) {

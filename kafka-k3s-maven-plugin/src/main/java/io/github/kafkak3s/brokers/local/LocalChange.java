@@ -3,12 +3,12 @@ package io.github.kafkak3s.brokers.local;
 import java.util.List;
 
 /**
- * Something that a pod has on this machine in place of what its bundle says.
+ * A difference between the bundle and the pods as they run locally.
  *
- * @param pods the pods that it holds for, in order
- * @param what the option, {@code listeners}; or in words, {@code heap}
- * @param from what the bundle says; empty where it says nothing
- * @param to what it is here; where it differs from pod to pod, that of the first
- * @param why the reason, one clause
+ * @param pods the affected pods, in order
+ * @param what a config property such as {@code listeners}, or a description such as {@code heap}
+ * @param from the value in the bundle; empty if unset
+ * @param to the local value; the first pod's value if it differs between pods
+ * @param why the reason, as a single clause
  */
 public record LocalChange(List<String> pods, String what, String from, String to, String why) {}

@@ -7,8 +7,8 @@ import java.util.List;
 import java.util.Map;
 
 /**
- * Collects what is replaced, pod by pod; what is replaced for one reason is one entry. Files are
- * named relative to the directory of the run.
+ * Collects the local changes of all pods. Changes with the same subject and reason are merged into
+ * one entry. File paths are made relative to the run directory.
  */
 public final class LocalChanges {
   private static final List<String> SECRET =
@@ -18,15 +18,15 @@ public final class LocalChanges {
   private final String directory;
 
   /**
-   * Begins with none.
+   * Creates an empty collection.
    *
-   * @param directory the directory of the run
+   * @param directory the run directory
    */
   public LocalChanges(Path directory) {
     this.directory = directory.toAbsolutePath() + directory.getFileSystem().getSeparator();
   }
 
-  /** Notes that a pod has something else here. */
+  /** Records that a pod uses a different value locally than in the bundle. */
   public void add(String pod, String what, String from, String to, String why) {
     LocalChange entry = found.computeIfAbsent(
         List.of(what, why),
@@ -36,12 +36,12 @@ public final class LocalChanges {
     }
   }
 
-  /** Returns the value of an option as a report may show it. */
+  /** Returns a config value for display in a report, with secrets masked. */
   public static String shown(String option, String value) {
     return SECRET.stream().anyMatch(option::contains) && !value.isEmpty() ? "(not shown)" : value;
   }
 
-  /** Returns them in the order in which each was first noted. */
+  /** Returns the changes in the order in which they were first recorded. */
   public List<LocalChange> list() {
     return List.copyOf(found.values());
   }

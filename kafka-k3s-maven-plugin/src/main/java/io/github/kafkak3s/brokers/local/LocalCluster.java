@@ -26,8 +26,8 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
- * The pods of one cluster of a bundle on this machine. Nothing outlives it: closing it ends every
- * process, and so does the end of the process that made it, whatever it dies of.
+ * Runs the pods of one Kafka cluster from a bundle as local processes. All processes exit when the
+ * cluster is closed or when this JVM exits, even if it crashes.
  */
 public final class LocalCluster implements AutoCloseable {
   private final RunDirectory directory;
@@ -41,8 +41,8 @@ public final class LocalCluster implements AutoCloseable {
   private final List<String> leftOut;
 
   /**
-   * Closes the cluster at an orderly exit, as by Ctrl-C; otherwise the child processes exit by
-   * themselves.
+   * Shutdown hook that closes the cluster, for example on Ctrl-C. After a crash, the child
+   * processes exit by themselves.
    */
   private final Thread exit = new Thread(this::close, "kafka-k3s-exit");
 
@@ -68,10 +68,10 @@ public final class LocalCluster implements AutoCloseable {
   }
 
   /**
-   * Makes directories, files and addresses; starts nothing.
+   * Creates the directories and files and reserves addresses, without starting any pod.
    *
-   * @throws LocalException where the bundle cannot be run here: something of it is unknown, the
-   *     machine has too little memory or lacks the addresses; the message says what to do
+   * @throws LocalException if the bundle cannot run locally because a value is unknown, or memory
+   * or addresses are lacking; the message suggests a fix
    */
   public static LocalCluster prepare(
       ManifestModel bundle, KafkaCluster cluster, KafkaJars jars, LocalSettings settings)
@@ -89,7 +89,7 @@ public final class LocalCluster implements AutoCloseable {
       LocalChanges changes = new LocalChanges(directory.path());
       ClusterBuilder builder = new ClusterBuilder(
           jars, settings, directory.path(), nodes, network, credentials, changes);
-      // Only a rehearsal ends pods in order, as an update does: that writes the archive.
+      // Only a rehearsal stops pods gracefully, which is required to write the CDS archive.
       JavaCommand java = JavaCommand.of(jars, directory.path(), settings.hasOwnAddresses());
       List<String> notRun = ClusterBuilder.leftOut(bundle, cluster, nodes);
       LocalCluster local = new LocalCluster(directory, java, builder, notRun);
@@ -103,14 +103,14 @@ public final class LocalCluster implements AutoCloseable {
     }
   }
 
-  /** Returns the pods in the order of workloads and ordinals. */
+  /** Returns the pods, sorted by workload and ordinal. */
   public List<LocalPod> pods() {
     return pods;
   }
 
   /**
-   * Returns whether its directory, or a part of it, has been removed while it ran, as by {@code mvn
-   * clean}. Its pods have lost their disks or their configuration then, and cannot start again.
+   * Returns whether the run directory was fully or partly deleted during the run, for example by
+   * {@code mvn clean}. The pods have then lost their disks or configuration and cannot restart.
    */
   public boolean isRemoved() {
     return !directory.isOwned()
@@ -119,28 +119,28 @@ public final class LocalCluster implements AutoCloseable {
             .anyMatch(file -> !Files.exists(file));
   }
 
-  /** Sets an action for {@link #close}; it is skipped if the directory is no longer its own. */
+  /** Sets an action to run in {@link #close}, unless this run no longer owns the directory. */
   public synchronized void atClose(Runnable last) {
     this.last = last;
   }
 
-  /** Returns all that is not as the bundle says, in a fixed order. */
+  /** Returns all differences between the bundle and this local cluster, in a stable order. */
   public List<LocalChange> replacements() {
     return replacements;
   }
 
-  /** Returns what of the bundle is not tried here, as sentences: {@code listener EXTERNAL …}. */
+  /** Describes each part of the bundle that is not tested locally, such as an external listener. */
   public List<String> leftOut() {
     return leftOut;
   }
 
   /**
-   * Starts another child process with the release's jars that knows the bundle's names, ends with
-   * this process and runs a main class with arguments. It ends as soon as its standard input does,
-   * and with the cluster.
+   * Runs a main class in a child JVM that has Kafka's jars and resolves the bundle's host names.
+   * The child exits when its standard input closes, when the cluster is closed or when this JVM
+   * exits.
    *
-   * @param heap its largest heap, {@code 96m}
-   * @param log the file at whose end it writes errors
+   * @param heap the maximum heap size, such as {@code 96m}
+   * @param log the file that stderr is appended to
    */
   public Process startChild(String mainClass, String heap, List<String> arguments, Path log)
       throws LocalException {
@@ -149,11 +149,10 @@ public final class LocalCluster implements AutoCloseable {
   }
 
   /**
-   * Returns a file with the options of a client of a listener, {@code security.protocol} and what
-   * it asks for; {@code bootstrap.servers} is in it.
+   * Writes a client config file for a listener and returns its path. The file contains {@code
+   * bootstrap.servers}, {@code security.protocol} and the settings that the protocol requires.
    *
-   * @throws LocalException where no pod has such a listener for clients, or the file cannot be
-   *     written
+   * @throws LocalException if no pod has such a client listener, or the file cannot be written
    */
   public Path clientProperties(String listener) throws LocalException {
     String servers = bootstrapServers().get(listener);
@@ -183,9 +182,9 @@ public final class LocalCluster implements AutoCloseable {
   }
 
   /**
-   * Returns the listener for clients of this run: the first with authentication, else the first.
+   * Returns the first client listener with authentication, or else the first client listener.
    *
-   * @throws LocalException where no pod has a listener for clients here
+   * @throws LocalException if no client listener is reachable locally
    */
   public String clientListener() throws LocalException {
     Set<String> reached = bootstrapServers().keySet();
@@ -202,12 +201,12 @@ public final class LocalCluster implements AutoCloseable {
   }
 
   /**
-   * Gives declared users their credentials here, and writes a client's options for each.
+   * Creates local credentials and a client config file for each declared user.
    *
-   * @param login how they authenticate, {@code mutual-tls} or the name of a mechanism
-   * @return what the program that makes them is told: where their passwords are, and the servers
-   *     that they connect to; nothing where they have none
-   * @throws LocalException where no listener for clients supports that here
+   * @param login the authentication method: {@code mutual-tls} or a SASL mechanism name
+   * @return extra provisioner arguments (the password location and the bootstrap servers); empty if
+   * the users have no passwords
+   * @throws LocalException if no client listener supports the authentication method
    */
   List<String> admit(List<String> names, String login) throws LocalException {
     Map<String, String> servers = bootstrapServers();
@@ -223,8 +222,8 @@ public final class LocalCluster implements AutoCloseable {
   }
 
   /**
-   * Returns the directory with the options of each declared user's client,
-   * {@code <user>.properties}; empty where the bundle has no users, or nothing has made them yet.
+   * Returns the directory with a {@code <user>.properties} client config for each declared user.
+   * Empty if the bundle has no users or they have not been provisioned yet.
    */
   public Optional<Path> users() {
     return users;
@@ -240,8 +239,7 @@ public final class LocalCluster implements AutoCloseable {
   }
 
   /**
-   * Returns where clients connect to, {@code host:port} of each broker parted by commas, by the
-   * listener; the first listener first.
+   * Returns the comma-separated {@code host:port} list for each client listener, in listener order.
    */
   public Map<String, String> bootstrapServers() {
     Map<String, String> servers = new LinkedHashMap<>();
@@ -264,12 +262,12 @@ public final class LocalCluster implements AutoCloseable {
         .name();
   }
 
-  /** Returns whether it is closed, or about to be: its pods end and none starts again. */
+  /** Returns whether the cluster is closed or closing. Pods are then stopped and not restarted. */
   public boolean isClosed() {
     return children.isClosed();
   }
 
-  /** Kills every process, releases the addresses and deletes the disks; logs stay. */
+  /** Kills all processes, releases the addresses and deletes the disks. Logs are kept. */
   @Override
   public synchronized void close() {
     if (children.isClosed()) {
@@ -296,7 +294,7 @@ public final class LocalCluster implements AutoCloseable {
       try {
         pod.loseDisks();
       } catch (LocalException | IllegalStateException e) {
-        // The next run removes them, and ends what could not be ended.
+        // The next run deletes the disks and kills any remaining process.
       }
     }
     try {
@@ -307,7 +305,7 @@ public final class LocalCluster implements AutoCloseable {
         }
       }
     } catch (IOException e) {
-      // The next run removes it.
+      // The next run deletes the remaining files.
     }
     credentials.close();
   }

@@ -1,18 +1,18 @@
 package io.github.kafkak3s.brokers.local;
 
 /**
- * Brokers cannot run on this machine, or not as configured. The message says what is wrong and what
- * to do.
+ * Thrown when brokers cannot run locally as configured. The message describes the problem and a
+ * fix.
  */
 public final class LocalException extends Exception {
   private static final long serialVersionUID = 1;
 
-  /** Makes one. */
+  /** Creates an exception with the given message. */
   public LocalException(String message) {
     super(message);
   }
 
-  /** Makes one that something else caused. */
+  /** Creates an exception with the given message and cause. */
   public LocalException(String message, Throwable cause) {
     super(message, cause);
   }

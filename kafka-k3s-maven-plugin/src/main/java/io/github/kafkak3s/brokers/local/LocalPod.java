@@ -18,14 +18,14 @@ import java.util.concurrent.TimeUnit;
 import java.util.stream.Stream;
 
 /**
- * One pod as a directory and a child process. Safe for use by several threads.
+ * A pod that runs locally as a child process with its own directory. This class is thread-safe.
  * {@link PodSupervisor} restarts pods that exit.
  */
 public final class LocalPod implements PodHandle {
-  /** The exit code after SIGTERM: 128 and its number. */
+  /** The exit code after SIGTERM (128 + 15). */
   private static final int TERMINATED = 143;
 
-  /** Exit codes from here on mean a signal, not a failure. */
+  /** Exit codes of this value or higher indicate a signal rather than an application error. */
   private static final int SIGNALLED = 128;
 
   private static final int PROBE_MILLIS = 1_000;
@@ -41,10 +41,10 @@ public final class LocalPod implements PodHandle {
   private boolean wasFormatted;
   private boolean isRecording;
 
-  /** What the format step read and left behind when it succeeded the last time. */
+  /** The result of {@link #formatState} after the last successful format step. */
   private List<String> formatted = List.of();
 
-  /** Where in the log the words of its last process begin. */
+  /** The log offset at which the output of the most recent process begins. */
   private volatile long words;
 
   LocalPod(PodPlan plan, Children children, ClassArchive archive) {
@@ -63,8 +63,8 @@ public final class LocalPod implements PodHandle {
   }
 
   /**
-   * Returns where clients on this machine reach it, by the name of the client listener in the order
-   * of {@code listeners}: {@code host:port}. None for a controller.
+   * Returns the local {@code host:port} of each client listener, keyed by listener name in the
+   * order of {@code listeners}. Empty for a controller.
    */
   public Map<String, String> endpoints() {
     return plan.endpoints();
@@ -84,7 +84,7 @@ public final class LocalPod implements PodHandle {
     return refusal;
   }
 
-  /** Returns its command line; of the first broker with what writes an archive in the end. */
+  /** Returns the command line. The first broker also gets the option to write the CDS archive. */
   private List<String> command() {
     List<String> recording = plan.isBroker() ? archive.recording() : List.of();
     isRecording = !recording.isEmpty();
@@ -93,7 +93,7 @@ public final class LocalPod implements PodHandle {
     return command;
   }
 
-  /** The archive of a killed process may be incomplete. */
+  /** Saves the CDS archive only after SIGTERM, since a killed process may leave it incomplete. */
   private void keepRecorded() {
     if (isRecording && exitCode().filter(code -> code == TERMINATED).isPresent()) {
       archive.keep();
@@ -115,8 +115,9 @@ public final class LocalPod implements PodHandle {
   }
 
   /**
-   * Returns the {@code meta.properties} of each disk and the files that the format step reads; none
-   * where one is missing. As long as they are the same, the step has nothing to do.
+   * Returns the contents of the format step's input files and of each disk's {@code
+   * meta.properties}, or an empty list if a file is missing. The format step is skipped while these
+   * are unchanged.
    */
   private List<String> formatState() {
     List<String> texts = new ArrayList<>();
@@ -147,18 +148,18 @@ public final class LocalPod implements PodHandle {
     } catch (IOException e) {
       return State.STARTING;
     }
-    // The kubelet waits for the startup probe before it runs the other ones.
+    // The kubelet waits for the startup probe before it runs the other probes.
     return missing().isEmpty() ? State.READY : State.STARTING;
   }
 
-  /** Returns what the readiness probe says while it fails. */
+  /** Returns the readiness probe's failure message, or empty if the probe passes. */
   private Optional<String> missing() {
     return plan.readiness()
         .map(file -> LogText.last(file, PROBE_BYTES).strip())
         .filter(text -> !text.equals(InSyncProbe.READY));
   }
 
-  /** Returns the id of its process, which a test may kill; empty where it is down. */
+  /** Returns the process ID, so that a test can kill the pod. Empty if the pod is down. */
   public OptionalLong pid() {
     Process current = process;
     return current != null && current.isAlive()
@@ -178,7 +179,7 @@ public final class LocalPod implements PodHandle {
   public void terminate() {
     Process current = process;
     if (current != null) {
-      // Not Process.destroy: it would close the pipe whose end means that this process is gone.
+      // Avoid Process.destroy: it closes stdin, which the child interprets as the parent's exit.
       current.toHandle().destroy();
     }
   }
@@ -218,7 +219,7 @@ public final class LocalPod implements PodHandle {
     change(disk -> replace(disk, aside(disk)));
   }
 
-  /** Changes the directory of a disk. */
+  /** An operation on a disk's directory. */
   private interface DiskChange {
     void apply(Path disk) throws IOException;
   }

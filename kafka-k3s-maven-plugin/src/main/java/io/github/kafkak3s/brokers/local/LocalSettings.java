@@ -4,16 +4,14 @@ import java.nio.file.Path;
 import java.util.Optional;
 
 /**
- * How brokers are run on this machine.
+ * Settings for running brokers locally.
  *
- * @param directory where everything is written: configuration, disks and logs of each pod; what an
- *     earlier run has left there is removed, if it bears this plugin's mark
- * @param addressing how nodes are told apart
- * @param heap the heap of every pod in place of the bundle's, {@code 256m}; empty for the small
- *     profile
- * @param fold whether one node stands for all of them, replication capped at one
- * @param ports where clients find them at every start, with {@link Addressing#OWN_PORTS}; empty for
- *     any free ports
+ * @param directory the directory for each pod's configuration, disks and logs; files from an
+ * earlier run are deleted if the directory has this plugin's marker file
+ * @param addressing whether Kafka nodes get separate addresses or separate ports
+ * @param heap a heap size for every pod, such as {@code 256m}; empty for the local default
+ * @param fold whether to run a single Kafka node with replication factors capped at 1
+ * @param ports fixed client ports for {@link Addressing#OWN_PORTS}; empty to use any free ports
  */
 public record LocalSettings(
     Path directory,
@@ -21,37 +19,38 @@ public record LocalSettings(
     Optional<String> heap,
     boolean fold,
     Optional<FixedPorts> ports) {
-  /** Leaves the ports to the machine. */
+  /** Creates settings that use any free ports. */
   public LocalSettings(Path directory, Addressing addressing, Optional<String> heap, boolean fold) {
     this(directory, addressing, heap, fold, Optional.empty());
   }
 
   /**
-   * Ports one after the other: those of the first listener for clients, a port for each broker,
-   * then those of the next.
+   * A range of consecutive ports, assigned by client listener and then by broker.
    *
-   * @param host a name or IPv4 address of this machine that clients know it by
-   * @param first the first port
+   * @param host the host name or IPv4 address that clients use to reach this machine
+   * @param first the first port of the range
    */
   public record FixedPorts(String host, int first) {}
 
-  /** How nodes are told apart on one machine. */
+  /** How Kafka nodes are addressed when they share one machine. */
   public enum Addressing {
     /**
-     * A loopback address for each pod, with the bundle's own ports and, in a hosts file that only
-     * the child processes read, the bundle's own names. Linux only.
+     * Each pod gets its own loopback address and keeps the bundle's ports. The bundle's host names
+     * resolve through a hosts file that only the child processes read. Linux only.
      */
     OWN_ADDRESSES,
-    /** Free ports of 127.0.0.1, advertised as such: for clients that know none of the names. */
+    /**
+     * Pods advertise free ports on 127.0.0.1, for clients that cannot resolve the bundle's names.
+     */
     OWN_PORTS
   }
 
-  /** Returns the parameter that gives the heap, for messages. */
+  /** Returns the name of the Maven parameter that sets the heap size, for use in messages. */
   String heapParameter() {
     return hasOwnAddresses() ? "kafka-k3s.rehearse.heap" : "kafka-k3s.local.heap";
   }
 
-  /** Returns what helps where the pods do not fit the machine, as a sentence. */
+  /** Returns a help sentence for when the pods do not fit in memory. */
   String smaller() {
     return "Close other programs, "
         + (!hasOwnAddresses() && !fold ? "run a single node (kafka-k3s.local.nodes=1), " : "")
@@ -59,7 +58,10 @@ public record LocalSettings(
         + "; a broker needs 128 MiB for its log cleaner and about as much again).";
   }
 
-  /** Returns whether each pod has an address, as in a rehearsal: tests know no names of pods. */
+  /**
+   * Returns whether each pod has its own address. Rehearsals use this mode; users' tests cannot,
+   * because they do not resolve pod names.
+   */
   boolean hasOwnAddresses() {
     return addressing == Addressing.OWN_ADDRESSES;
   }

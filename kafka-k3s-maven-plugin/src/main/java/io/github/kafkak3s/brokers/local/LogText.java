@@ -10,13 +10,13 @@ import java.util.List;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 
-/** Parts of logs that processes are still writing to. */
+/** Reads parts of log files that processes may still be writing to. */
 public final class LogText {
   private static final int MAX_BYTES = 1 << 20;
   private static final Pattern ERROR =
       Pattern.compile("(^|[\\s\\[])(ERROR|FATAL)[\\s\\]].*|Exception in thread .*|Error: .*");
 
-  /** The line of a stack trace that names what was thrown: {@code java.io.IOException: full}. */
+  /** Matches the exception line of a stack trace, such as {@code java.io.IOException: full}. */
   private static final Pattern THROWN =
       Pattern.compile("(Caused by: )?([\\w$]+\\.)+[\\w$]+(: .*)?");
 
@@ -26,9 +26,9 @@ public final class LogText {
   private LogText() {}
 
   /**
-   * Returns the end of a log; empty where there is none, or it cannot be read.
+   * Returns the tail of a log, or an empty string if the log is missing or unreadable.
    *
-   * @param most how long at most, in bytes
+   * @param most the maximum length in bytes
    */
   public static String last(Path log, int most) {
     try {
@@ -38,7 +38,7 @@ public final class LogText {
     }
   }
 
-  /** Returns a text without the frames of stack traces: {@code at a.B.c(B.java:3)}. */
+  /** Removes stack trace frames, such as {@code at a.B.c(B.java:3)}, from a text. */
   static String withoutFrames(String text) {
     return text.lines()
         .filter(line -> !FRAME.matcher(line).matches())
@@ -46,7 +46,7 @@ public final class LogText {
         .strip();
   }
 
-  /** Returns the errors of a log, each on one line with the exceptions that it is about. */
+  /** Returns the errors in a log, each joined with its exceptions on a single line. */
   static List<String> errors(String log) {
     List<String> errors = new ArrayList<>();
     boolean isOfError = false;
@@ -64,7 +64,7 @@ public final class LogText {
     return errors;
   }
 
-  /** Returns what stands from an offset on, at most 1 MiB of it. */
+  /** Reads up to 1 MiB of a log, starting at the given offset. */
   static String from(Path log, long offset) throws IOException {
     try (RandomAccessFile in = new RandomAccessFile(log.toFile(), "r")) {
       byte[] bytes = new byte[(int) Math.min(MAX_BYTES, in.length() - offset)];

@@ -6,15 +6,16 @@ import java.net.ServerSocket;
 import java.util.Optional;
 
 /**
- * Loopback addresses that no other run on this machine uses: the run that listens on the first of
- * them owns them. Linux answers on the whole of 127.0.0.0/8, so a block {@code 127.a.b.*} is taken,
- * another one for each run; macOS answers on those alone that were given to its loopback interface,
- * so there they are always the same, from 127.0.0.11.
+ * A set of loopback addresses reserved for one run. A run holds the reservation by listening on the
+ * first address.
+ *
+ * <p>Linux routes all of 127.0.0.0/8, so each run gets its own {@code 127.a.b.*} block. macOS only
+ * routes addresses aliased to the loopback interface, so runs there always start at 127.0.0.11.
  */
 final class Loopback implements AutoCloseable {
   /**
-   * No port that Kafka is ever seen on: bundles have 29092, and so have containers that listen on
-   * every address. Below those that systems give to outgoing connections.
+   * The port that marks a block as reserved. It avoids common Kafka ports such as 29092, which
+   * bundles and containers use, and is below the ephemeral port range.
    */
   private static final int CLAIM_PORT = 20_479;
 
@@ -33,9 +34,9 @@ final class Loopback implements AutoCloseable {
   }
 
   /**
-   * Claims addresses for a number of pods.
+   * Reserves addresses for the given number of pods.
    *
-   * @throws LocalException where the machine has none; the message says how it gets them
+   * @throws LocalException if the addresses are unavailable; the message explains how to add them
    */
   static Loopback claim(int pods) throws LocalException {
     if (pods > MAX_PODS) {
@@ -78,11 +79,11 @@ final class Loopback implements AutoCloseable {
   }
 
   private static String prefix(int block) {
-    // From 127.1.0.* on: the first ones are what people use by hand.
+    // Start at 127.1.0.*, because lower addresses are often assigned manually.
     return "127." + (block + 256 >> 8) + "." + (block & 255) + ".";
   }
 
-  /** Returns a socket that listens; empty where it cannot. */
+  /** Opens a listening socket, or returns empty if the bind fails. */
   static Optional<ServerSocket> bound(String address, int port) {
     try {
       return Optional.of(new ServerSocket(port, 1, InetAddress.getByName(address)));
@@ -91,7 +92,7 @@ final class Loopback implements AutoCloseable {
     }
   }
 
-  /** Returns whether nothing listens on a port; of port 0 whether there is the address. */
+  /** Returns whether a port can be bound. With port 0, this tests whether the address exists. */
   static boolean isFree(String address, int port) {
     Optional<ServerSocket> socket = bound(address, port);
     socket.ifPresent(Loopback::close);
@@ -102,7 +103,7 @@ final class Loopback implements AutoCloseable {
     try {
       socket.close();
     } catch (IOException e) {
-      // Nothing depends on it.
+      // A failure to close is harmless.
     }
   }
 
@@ -112,8 +113,8 @@ final class Loopback implements AutoCloseable {
   }
 
   /**
-   * Returns what {@code localhost} means inside the n-th pod: an address that the others do not
-   * know. Where addresses are few it is the pod's own.
+   * Returns the address that {@code localhost} resolves to in the n-th pod. Other pods do not know
+   * this address. If no full block is available, the pod's own address is used.
    */
   String localhost(int number) {
     return prefix + (FIRST_POD + number + (isBlock ? MAX_PODS : 0));

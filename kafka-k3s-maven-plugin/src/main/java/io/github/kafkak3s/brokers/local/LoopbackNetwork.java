@@ -14,8 +14,8 @@ import java.util.Set;
 import java.util.function.UnaryOperator;
 
 /**
- * A loopback address for each pod, with the bundle's own ports and names: what is advertised and
- * what voters say stays as it is.
+ * A network that gives each pod its own loopback address. The bundle's ports and host names are
+ * kept, so advertised listeners and quorum voters stay unchanged.
  */
 final class LoopbackNetwork implements Network {
   private static final String LOCALHOST = "localhost";
@@ -27,12 +27,12 @@ final class LoopbackNetwork implements Network {
   private final Map<KafkaNode, Integer> numbers = new LinkedHashMap<>();
   private final Map<String, Set<KafkaNode>> outside = new LinkedHashMap<>();
 
-  /** The nodes with a listener that only their own pod reaches. */
+  /** The Kafka nodes with a listener that is reachable only from within the same pod. */
   private final Set<KafkaNode> withPrivateListener = new HashSet<>();
 
   private final Set<String> leftOut = new LinkedHashSet<>();
 
-  /** Claims an address for each node. */
+  /** Reserves a loopback address for each Kafka node. */
   LoopbackNetwork(List<KafkaNode> nodes, HostsFile names) throws LocalException {
     this.loopback = Loopback.claim(nodes.size());
     this.names = names;
@@ -57,9 +57,10 @@ final class LoopbackNetwork implements Network {
   }
 
   /**
-   * In a pod, {@code localhost} reaches every listener. Here each is bound to one address: to that
-   * of the pod, or, where the bundle binds it to {@code localhost}, to one that the other pods do
-   * not know. Java binds to the first address of a name, and Kafka connects to each in turn.
+   * Returns the pod's private hosts entries. In a real pod, {@code localhost} reaches every
+   * listener. Locally, a listener binds either to the pod's address or, if the bundle binds it to
+   * {@code localhost}, to a private address. Both are listed because Java binds to the first
+   * address of a name, while Kafka clients try each address in turn.
    */
   @Override
   public List<String> hosts(KafkaNode node) {
@@ -81,7 +82,7 @@ final class LoopbackNetwork implements Network {
           ? address
           : localhost.apply(host);
       pod.replace("listeners", withHosts(pod.listenersText(), "://", bound), WHY);
-      // All pods would share 127.0.0.1 here.
+      // Rewrite loopback hosts, or all pods would share 127.0.0.1.
       replaceHosts(pod, "advertised.listeners", "://", localhost);
       replaceHosts(pod, "controller.quorum.voters", "@", localhost);
       replaceHosts(pod, "controller.quorum.bootstrap.servers", "", localhost);
@@ -101,7 +102,7 @@ final class LoopbackNetwork implements Network {
     }
   }
 
-  /** Returns whether a name is one that a DNS outside of the cluster would know. */
+  /** Returns whether a host is a DNS name that resolves outside the Kubernetes cluster. */
   private boolean isOutside(String host) {
     return !host.isEmpty()
         && host.indexOf(':') < 0
@@ -119,10 +120,10 @@ final class LoopbackNetwork implements Network {
   }
 
   /**
-   * Returns a list of addresses with other hosts.
+   * Replaces the hosts in a comma-separated address list.
    *
-   * @param before what stands before the host of each entry: {@code ://}, {@code @}
-   * @param here gives the new host for an old one; the same where it stays
+   * @param before the separator that precedes the host in each entry, such as {@code ://}
+   * @param here maps each host to its replacement, or to itself to keep it
    */
   private static String withHosts(String list, String before, UnaryOperator<String> here) {
     List<String> entries = new ArrayList<>();
@@ -151,9 +152,10 @@ final class LoopbackNetwork implements Network {
   }
 
   /**
-   * A name of the cluster that leads nowhere is a fault of the bundle, which clients shall see:
-   * they begin at the pod's address. So is {@code localhost} between brokers. What only the world
-   * outside knows is not tried.
+   * Returns the bootstrap address for a listener, or empty if it is only reachable externally. An
+   * unresolvable cluster-internal name, or {@code localhost} on the inter-broker listener, is an
+   * error in the bundle. In those cases clients bootstrap from the pod's address, so that they hit
+   * the error.
    */
   @Override
   public Optional<String> endpoint(ServerFile pod, ListenerAddress listener) throws LocalException {

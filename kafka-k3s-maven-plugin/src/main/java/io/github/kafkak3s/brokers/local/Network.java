@@ -5,27 +5,27 @@ import io.github.kafkak3s.manifests.nodes.KafkaNode;
 import java.util.List;
 import java.util.Optional;
 
-/** How the pods of a cluster reach each other on this machine, and clients them. */
+/** Defines how local pods reach each other and how clients reach them. */
 interface Network extends AutoCloseable {
   /** Returns the address that a pod binds to. */
   String address(KafkaNode node);
 
-  /** Returns the lines of a hosts file that hold for every pod and client. */
+  /** Returns the hosts file lines shared by all pods and clients. */
   List<String> hosts();
 
-  /** Returns the lines that hold in one pod alone. */
+  /** Returns the hosts file lines that apply only to the given pod. */
   List<String> hosts(KafkaNode node);
 
-  /** Replaces what pods must have different so that they find each other; all of them at once. */
+  /** Rewrites the address settings of all pods so that they can reach each other locally. */
   void join(List<ServerFile> pods) throws LocalException;
 
-  /** Returns where a listener of a pod is reached, as it is advertised; empty where it is not. */
+  /** Returns the advertised address of a pod's listener, or empty if it is unreachable locally. */
   Optional<String> endpoint(ServerFile pod, ListenerAddress listener) throws LocalException;
 
-  /** Returns what of the bundle's network is not tried, as sentences. */
+  /** Describes each part of the bundle's networking that is not tested locally. */
   List<String> leftOut();
 
-  /** Gives the addresses or ports back. */
+  /** Releases the addresses or ports. */
   @Override
   void close();
 }

@@ -9,8 +9,8 @@ import java.util.Optional;
 import java.util.stream.Collectors;
 
 /**
- * Gives new disks a quorum where the bundle's has grown: there the new controllers join what the
- * old ones have on their disks.
+ * Converts a scaled-up dynamic quorum to a static quorum. In the bundle, new controllers join an
+ * existing quorum, but local runs start with empty disks and have no quorum to join.
  */
 final class NewQuorum {
   private static final String WHY = "all disks are new, so there is no quorum to join";
@@ -31,7 +31,7 @@ final class NewQuorum {
     }
   }
 
-  /** Removes the options of a dynamic quorum. */
+  /** Removes the dynamic quorum settings. */
   static void forgetDynamic(ServerFile pod, String why) throws LocalException {
     if (pod.given("controller.quorum.bootstrap.servers").isPresent()) {
       pod.replace("controller.quorum.bootstrap.servers", "", why);

@@ -12,27 +12,28 @@ import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
 
-/** Starts several pods at the same time, for the format step of each takes a process of its own. */
+/** Starts pods in parallel, because each pod's format step launches a separate JVM. */
 final class ParallelStart {
   private ParallelStart() {}
 
   /**
-   * Starts one pod.
+   * An action that starts a single pod.
    *
-   * @param <P> what a pod is
+   * @param <P> the pod type
    */
   interface Start<P> {
-    /** Returns what the format step refused with, as {@link LocalPod#start} does. */
+    /** Starts the pod and returns the format step's error, if any, like {@link LocalPod#start}. */
     Optional<String> start(P pod) throws LocalException, InterruptedException;
   }
 
   /**
-   * Starts pods, as many at a time as this machine has processors. The last ones come first: they
-   * are also the first that an update replaces, and a controller that leads then is back sooner
-   * than another (the next leader knows of no session of its broker, for whose end it would have to
-   * wait).
+   * Starts pods in reverse order, one per CPU at a time.
    *
-   * @return what the format steps refused with, in the order of the pods
+   * <p>The last pods start first so that one of them tends to lead the quorum. A rolling update
+   * replaces them first, and the quorum leader rejoins faster than other Kafka nodes because its
+   * successor has no broker session for it that must expire.
+   *
+   * @return the format step's error for each pod, in pod order
    */
   static <P> Map<P, Optional<String>> start(List<P> pods, Start<P> start)
       throws LocalException, InterruptedException {

@@ -24,7 +24,7 @@ import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-/** Writes the files of one pod and plans its processes. */
+/** Writes the files of a single pod and builds its command lines. */
 final class PodBuilder {
   private static final String KAFKA = "kafka.Kafka";
   private static final int DEFAULT_PORT = 9092;
@@ -78,7 +78,9 @@ final class PodBuilder {
     }
   }
 
-  /** Returns the file in which options can be replaced until {@link #build} writes it. */
+  /**
+   * Returns the pod's server properties, which can be modified until {@link #build} writes them.
+   */
   ServerFile server() {
     return server;
   }
@@ -87,7 +89,7 @@ final class PodBuilder {
     return directory;
   }
 
-  /** Where there are no test credentials for a listener, the pod does not have it. */
+  /** Removes the listeners for which no test credentials exist. */
   private void leaveOut() throws LocalException {
     for (String option : List.of("listeners", "advertised.listeners")) {
       Optional<String> given = server.given(option);
@@ -104,16 +106,16 @@ final class PodBuilder {
   }
 
   /**
-   * Gives the pod test certificates and passwords for its secured listeners.
+   * Creates test certificates and passwords for the pod's secured listeners.
    *
-   * @param names the names by which it is reached
-   * @param addresses the addresses by which it is reached
+   * @param names the pod's host names
+   * @param addresses the pod's IP addresses
    */
   void secure(Set<String> names, Set<String> addresses) throws LocalException {
     credentials.write(node, names, addresses, directory.resolve("secrets")).forEach(server::put);
   }
 
-  /** Writes everything and returns the plan. */
+  /** Writes the pod's files and returns its launch plan. */
   PodPlan build(JavaCommand java, Path hosts, DefaultLogging logging, Network network)
       throws LocalException, IOException {
     List<Path> disks = disks();
@@ -183,7 +185,7 @@ final class PodBuilder {
     List<String> here = logs.stream().map(Path::toString).toList();
     if (here.stream().anyMatch(path -> path.contains(","))) {
       throw new LocalException("The directory " + settings.directory()
-          + " has a comma in its path, which Kafka takes for two directories. Name another one.");
+          + " has a comma in its path, so Kafka would treat it as two directories. Use a different one.");
     }
     server.replace("log.dirs", String.join(",", here), DISKS);
     Set<Path> disks = new LinkedHashSet<>(logs);
@@ -196,7 +198,7 @@ final class PodBuilder {
     return List.copyOf(disks);
   }
 
-  /** Replaces the paths of mounted files inside of other options. */
+  /** Rewrites the paths of mounted files in the remaining config properties to local paths. */
   private void relocateOptions() throws LocalException {
     for (NodeOption fact : node.effective().all()) {
       if (!fact.name().equals("log.dir") && !server.isReplaced(fact.name())) {
@@ -211,7 +213,10 @@ final class PodBuilder {
     Files.write(file, text.getBytes(StandardCharsets.UTF_8));
   }
 
-  /** Returns where clients connect: to the brokers' own listener where they reach no other. */
+  /**
+   * Returns the client endpoints, falling back to the inter-broker listener if no client listener
+   * is reachable.
+   */
   private Map<String, String> endpoints(Network network) throws LocalException {
     if (!server.isBroker()) {
       return Map.of();
@@ -232,8 +237,8 @@ final class PodBuilder {
   }
 
   /**
-   * Returns the file that tells when the replicas of the pod are in sync, where the bundle waits
-   * for them. No command of a bundle is ever executed; another probe asks the port here.
+   * Returns the readiness status file if the bundle's probe waits for in-sync replicas. Commands
+   * from the bundle are never executed, so any other probe is emulated by a TCP check.
    */
   private Optional<Path> readiness() {
     return InSyncProbe.decides(node)
@@ -252,7 +257,7 @@ final class PodBuilder {
             List.of(file + "," + readiness.get(), KAFKA, file.toString()));
   }
 
-  /** Returns the port that the bundle's own probes ask, where it is one that Kafka listens on. */
+  /** Returns the listener port that the bundle's probes check, or else the first client port. */
   private int probedPort() throws LocalException {
     List<ListenerAddress> listeners = server.listeners();
     Optional<String> asked = Stream.of("readinessProbe", "startupProbe")

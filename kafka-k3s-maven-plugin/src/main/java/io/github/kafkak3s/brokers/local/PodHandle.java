@@ -5,80 +5,79 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
 
-/** One pod of a cluster, as {@link PodSupervisor} needs it. */
+/** The pod operations that {@link PodSupervisor} needs. */
 public interface PodHandle {
-  /** What a pod is in. */
+  /** The lifecycle state of a pod. */
   enum State {
-    /** No process: not started yet, stopped, killed or exited. */
+    /** No process is running: the pod has not started, or was stopped, killed or has exited. */
     DOWN,
-    /** A process that is not ready yet. */
+    /** The process is running but not ready yet. */
     STARTING,
-    /** It serves as its readiness probe wants it. */
+    /** The readiness probe passes. */
     READY
   }
 
-  /** Returns what it is made from. */
+  /** Returns the Kafka node that this pod runs. */
   KafkaNode node();
 
-  /** Returns its name, {@code kafka-0}. */
+  /** Returns the pod name, such as {@code kafka-0}. */
   default String name() {
     return node().podName();
   }
 
-  /** Returns its node id. */
+  /** Returns the Kafka node ID. */
   default int id() {
     return node().nodeId().orElseThrow();
   }
 
   /**
-   * Formats its empty disks as the bundle's format step does and starts Kafka; does not wait for
-   * it. Returns what the format step said where it refused, and then starts nothing.
+   * Formats empty disks as the bundle's format step would, then starts Kafka without waiting for
+   * it. If formatting fails or is refused, Kafka is not started and the error output is returned.
    *
-   * <p>Where the format step has succeeded before, and neither its disks nor its files have changed
-   * since, it would do nothing, and is not carried out again.
+   * <p>The format step is skipped if it succeeded earlier and its disks and input files are
+   * unchanged.
    *
-   * <p>At the first start every disk is new, so there the bundle's {@code bootstrap: false} is not
-   * obeyed: the cluster could never form. From then on it is.
+   * <p>The bundle's {@code bootstrap: false} is ignored on the first start, because all disks are
+   * new and the cluster could never form. It applies to all later starts.
    *
-   * @throws LocalException where it runs already, or a process cannot be made
+   * @throws LocalException if the pod is already running or a process cannot be launched
    */
   Optional<String> start() throws LocalException, InterruptedException;
 
-  /** Returns its state at this moment. */
+  /** Returns the pod's current state. */
   State state();
 
-  /** Returns the exit code of its last process; empty while it runs, or before the first. */
+  /** Returns the exit code of the last process; empty if it is still running or never started. */
   Optional<Integer> exitCode();
 
-  /** Sends SIGTERM, as a kubelet does first; does not wait. */
+  /** Sends SIGTERM, like the kubelet, without waiting for the process to exit. */
   void terminate();
 
   /** Sends SIGKILL and waits until the process has exited. */
   void kill();
 
-  /** Empties its disks, as a new volume is; the pod must be down. */
+  /** Empties the disks to simulate new volumes. The pod must be down. */
   void loseDisks() throws LocalException;
 
   /**
-   * Lets the next start format empty disks in spite of the bundle's guard, as {@code reformat} in
-   * kafka.yaml does.
+   * Allows the next start to format empty disks despite the bundle's guard, like {@code reformat}
+   * in kafka.yaml.
    */
   void allowFormat();
 
-  /** Detaches its disks; the pod must be down. */
+  /** Detaches the pod's disks. The pod must be down. */
   void detachDisks() throws LocalException;
 
-  /** Attaches the detached disks again, in place of present ones; the pod must be down. */
+  /** Reattaches the detached disks, replacing the current disks. The pod must be down. */
   void attachDisks() throws LocalException;
 
-  /** Returns the log of all of its starts. */
+  /** Returns the pod's log file, which covers all restarts. */
   Path log();
 
   /**
-   * Returns the last errors of the log with their exceptions, oldest first; at most a few. Before
-   * them, what its readiness probe said if that has not succeeded yet. Where none is and the last
-   * process has exited by itself with a failure, its last words: a JVM that cannot start says why
-   * in lines like any other.
+   * Returns the last few errors from the log with their exceptions, oldest first, preceded by the
+   * message of a failing readiness probe. If the process failed without logging an error, returns
+   * its last output lines, because JVM startup failures have no log level.
    */
   List<String> lastErrors();
 }

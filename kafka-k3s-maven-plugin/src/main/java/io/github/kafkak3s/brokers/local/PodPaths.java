@@ -13,9 +13,8 @@ import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 
 /**
- * Maps paths of a container to this machine: below {@code files} what the kubelet makes of
- * ConfigMaps and Secrets, below {@code volumes} a directory for each other volume, below
- * {@code container} what lies on no volume.
+ * Maps container paths to local paths. Files from ConfigMaps and Secrets go under {@code files},
+ * other volumes under {@code volumes}, and paths outside any volume under {@code container}.
  */
 final class PodPaths {
   private static final Set<String> MADE_OF_OBJECTS =
@@ -41,7 +40,7 @@ final class PodPaths {
         paths.isEmpty() ? "(?!)" : "(?<![\\w./-])(?:" + paths + ")(?![\\w.-])(?:/[\\w./@-]*)?");
   }
 
-  /** Returns where a path of the container is here. */
+  /** Returns the local path for a container path. */
   Path local(String path) {
     Optional<Mount> mount = container.mountOf(path);
     if (mount.isEmpty()) {
@@ -55,14 +54,14 @@ final class PodPaths {
     return below(sub, path.substring(Math.min(mount.get().path().length(), path.length())));
   }
 
-  /** Returns a text with every path on a mount replaced by where it is here. */
+  /** Replaces each mounted container path in a text with its local path. */
   String relocated(String text) {
     return mounted
         .matcher(text)
         .replaceAll(found -> Matcher.quoteReplacement(local(found.group()).toString()));
   }
 
-  /** Resolves step by step, so that nothing leads out of the directory. */
+  /** Resolves a path segment by segment, dropping {@code ..} so that it cannot escape the root. */
   private static Path below(Path root, String path) {
     Path result = root;
     for (String step : List.of(path.split("/"))) {

@@ -7,20 +7,20 @@ import java.util.Map;
 import java.util.Optional;
 
 /**
- * How a pod is run here; its files are written.
+ * The launch plan for a local pod whose files have been written.
  *
- * @param node what it is made from
- * @param isBroker whether it stores partitions
- * @param address the address that it binds to
- * @param directory where all of it is
+ * @param node the Kafka node that the pod runs
+ * @param isBroker whether the pod has the broker role
+ * @param address the IP address that the pod binds to
+ * @param directory the directory that holds all of the pod's files
  * @param disks the directories of {@code log.dirs} and {@code metadata.log.dir}
- * @param format what formats its disks
- * @param command the command line of Kafka
- * @param environment the variables of Kafka
- * @param endpoints where clients reach it, by listener
- * @param probedPort the port that answers when it has started
- * @param readiness the file that tells when its replicas are in sync, where that makes it ready
- * @param heap its largest heap, in MiB
+ * @param format the step that formats the disks
+ * @param command Kafka's command line
+ * @param environment Kafka's environment variables
+ * @param endpoints the client addresses, by listener name
+ * @param probedPort the port that is checked to detect startup
+ * @param readiness the file that reports whether replicas are in sync, if readiness depends on that
+ * @param heap the maximum heap size, in MiB
  */
 record PodPlan(
     KafkaNode node,
@@ -35,7 +35,7 @@ record PodPlan(
     int probedPort,
     Optional<Path> readiness,
     int heap) {
-  /** Returns its log. */
+  /** Returns the pod's log file. */
   Path log() {
     return directory.resolve("kafka.log");
   }

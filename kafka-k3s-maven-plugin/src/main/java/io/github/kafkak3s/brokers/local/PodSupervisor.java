@@ -9,9 +9,11 @@ import java.util.Optional;
 import java.util.function.LongSupplier;
 
 /**
- * Takes the place of the kubelet: starts and stops pods, and restarts those that exit by
- * themselves, at once where they were ready, else with the kubelet's growing delay (Kubernetes page
- * "Pod Lifecycle"). It acts only when it is called. Not safe for use by several threads.
+ * Emulates the kubelet: starts and stops pods, and restarts pods that exit unexpectedly. A pod that
+ * had been ready restarts immediately; other pods restart with the kubelet's exponential backoff
+ * (see "Pod Lifecycle" in the Kubernetes documentation).
+ *
+ * <p>The supervisor has no background thread, so callers must poll it. It is not thread-safe.
  */
 public final class PodSupervisor {
   private static final long FIRST_DELAY = 10_000;
@@ -21,13 +23,13 @@ public final class PodSupervisor {
   private final Observer observer;
   private final Map<PodHandle, Supervised> pods = new LinkedHashMap<>();
 
-  /** Receives the state of each pod at every look. */
+  /** Receives the state of each pod on every poll. */
   public interface Observer {
     /**
      * Receives the state of a pod.
      *
      * @param state {@code down}, {@code starting}, {@code ready} or {@code stopping}
-     * @param time when, in ms
+     * @param time the time of the observation, in ms
      */
     void state(PodHandle pod, String state, long time);
   }
@@ -46,9 +48,9 @@ public final class PodSupervisor {
   }
 
   /**
-   * Makes one for pods that are down.
+   * Creates a supervisor for pods that are not running yet.
    *
-   * @param clock the time in ms
+   * @param clock supplies the current time in ms
    */
   public PodSupervisor(List<? extends PodHandle> pods, LongSupplier clock, Observer observer) {
     this.clock = clock;
@@ -56,7 +58,7 @@ public final class PodSupervisor {
     pods.forEach(pod -> this.pods.put(pod, new Supervised()));
   }
 
-  /** Starts pods at the same time; does not wait until they are ready. */
+  /** Starts pods in parallel, without waiting for them to become ready. */
   public void start(List<? extends PodHandle> started) throws LocalException, InterruptedException {
     for (PodHandle pod : started) {
       Supervised each = pods.get(pod);
@@ -71,7 +73,7 @@ public final class PodSupervisor {
     look();
   }
 
-  /** Asks a pod to stop (SIGTERM); does not wait. */
+  /** Sends SIGTERM to a pod without waiting for it to exit. */
   public void terminate(PodHandle pod) {
     Supervised terminated = pods.get(pod);
     terminated.isWanted = false;
@@ -90,9 +92,9 @@ public final class PodSupervisor {
   }
 
   /**
-   * Restarts the pods whose delay is over, then looks at all.
+   * Restarts the pods whose backoff has expired, then polls all pods.
    *
-   * @return the pods that have failed since the last look
+   * @return the pods that have failed since the last poll
    */
   public List<PodHandle> tend() throws LocalException, InterruptedException {
     List<PodHandle> due = exited().stream()
@@ -105,10 +107,9 @@ public final class PodSupervisor {
   }
 
   /**
-   * Looks at all pods.
+   * Polls the state of all pods.
    *
-   * @return the pods that have failed since the last look: they exited by themselves, or their
-   *     format step refused
+   * @return the pods that exited unexpectedly or whose format step failed since the last poll
    */
   public List<PodHandle> look() {
     long now = clock.getAsLong();
@@ -146,39 +147,39 @@ public final class PodSupervisor {
     }
   }
 
-  /** Returns whether a pod was ready at the last look. */
+  /** Returns whether a pod was ready at the last poll. */
   public boolean isReady(PodHandle pod) {
     return pods.get(pod).isReady;
   }
 
-  /** Returns whether all of these pods were ready at the last look. */
+  /** Returns whether all the given pods were ready at the last poll. */
   public boolean areReady(List<? extends PodHandle> asked) {
     return asked.stream().allMatch(this::isReady);
   }
 
-  /** Returns what the format step of a pod refused with at its last start. */
+  /** Returns the format step's error from the pod's last start, if any. */
   public Optional<String> refusal(PodHandle pod) {
     return pods.get(pod).refusal;
   }
 
-  /** Returns how often a pod exited by itself or was refused by its format step. */
+  /** Returns how many times a pod exited unexpectedly or failed its format step. */
   public int failures(PodHandle pod) {
     return pods.get(pod).failures;
   }
 
-  /** Returns the exit codes of a pod that exited by itself, in order. */
+  /** Returns the exit codes of a pod's unexpected exits, oldest first. */
   public List<Integer> exitCodes(PodHandle pod) {
     return List.copyOf(pods.get(pod).exitCodes);
   }
 
-  /** Returns the pods that have failed and are not restarted yet. */
+  /** Returns the pods that have failed and have not been restarted yet. */
   public List<PodHandle> exited() {
     return pods.keySet().stream()
         .filter(pod -> pods.get(pod).isWanted && pods.get(pod).hasExited)
         .toList();
   }
 
-  /** Returns the pods that should run. */
+  /** Returns the pods that should be running. */
   public List<PodHandle> wanted() {
     return pods.keySet().stream().filter(pod -> pods.get(pod).isWanted).toList();
   }

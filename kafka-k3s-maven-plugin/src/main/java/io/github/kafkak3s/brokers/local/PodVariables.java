@@ -12,8 +12,8 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /**
- * The variables of a pod's container as far as they are known here: what the bundle says, and the
- * pod's own address, which the kubelet would give it.
+ * The environment variables of a pod's container that are known locally: the values from the
+ * bundle, plus the pod's IP address, which the kubelet would inject.
  */
 final class PodVariables {
   private static final Pattern REFERENCE = Pattern.compile("\\$\\(([A-Za-z_][A-Za-z0-9_]*)\\)");
@@ -22,7 +22,9 @@ final class PodVariables {
   private static final Set<String> ADDRESSES =
       Set.of("status.podIP", "status.podIPs", "status.hostIP", "status.hostIPs");
 
-  /** The variables that would change how a program runs on this machine. */
+  /**
+   * Matches variables that would affect how processes run on the host, and so are not passed on.
+   */
   private static final Pattern OF_THE_MACHINE =
       Pattern.compile("PATH|CLASSPATH|(LD|DYLD|JAVA|JDK|_JAVA)_.*");
 
@@ -38,7 +40,8 @@ final class PodVariables {
         entry.literal().flatMap(this::expanded).ifPresent(text -> values.put(entry.name(), text));
       }
     }
-    // What observing has found counts more: scripts and the command line set variables too.
+    // Values from startup analysis take precedence, because scripts and the command line also set
+    // variables.
     for (Variable variable : node.environment().all()) {
       variable.value().ifPresent(value -> values.put(variable.name(), value));
     }
@@ -49,7 +52,7 @@ final class PodVariables {
     return Optional.ofNullable(values.get(name));
   }
 
-  /** Returns a text with each {@code $(NAME)} expanded; empty where one is unknown. */
+  /** Expands each {@code $(NAME)} reference in a text. Returns empty if a variable is unknown. */
   Optional<String> expanded(String text) {
     Matcher matcher = REFERENCE.matcher(text);
     boolean isKnown = matcher.results().allMatch(found -> values.containsKey(found.group(1)));
@@ -60,14 +63,14 @@ final class PodVariables {
   }
 
   /**
-   * Returns listeners with the pod's address for each host that only a running pod knows, such as
-   * that of its Kubernetes node in a script.
+   * Substitutes the pod's address for listener hosts that are only known at runtime, such as a
+   * Kubernetes node name computed by a script.
    */
   String withAddress(String listeners) {
     return listeners.replace("://<unknown>:", "://" + address + ":");
   }
 
-  /** Returns the variables that a properties file asks Kafka's config providers for. */
+  /** Returns the variables that a properties file references through Kafka's config providers. */
   Map<String, String> askedBy(String properties) {
     Map<String, String> asked = new TreeMap<>();
     Matcher matcher = PROVIDED.matcher(properties);

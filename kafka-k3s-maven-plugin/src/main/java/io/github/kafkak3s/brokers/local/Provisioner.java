@@ -15,8 +15,8 @@ import java.util.concurrent.CompletableFuture;
 import java.util.regex.Pattern;
 
 /**
- * Runs the bundle's provisioning program against the local brokers, which get the same topics,
- * users and ACLs.
+ * Runs the bundle's provisioner against the local brokers to create the declared topics, users and
+ * ACLs.
  */
 public final class Provisioner {
   private static final String PROGRAM = "io.github.kafkak3s.provision.Provision";
@@ -29,7 +29,9 @@ public final class Provisioner {
 
   private static final Pattern CONTROLLER = Pattern.compile("(?m)^controller .*\n");
 
-  /** A declared user, and how all of them authenticate. */
+  /**
+   * Matches a declared user in the state file. The next pattern matches the authentication method.
+   */
   private static final Pattern USER = Pattern.compile("(?m)^user (\\S+)(?! absent)(?=\\s|$)");
 
   private static final Pattern LOGIN = Pattern.compile("(?m)^login (\\S+)");
@@ -42,7 +44,9 @@ public final class Provisioner {
     this.lines = CompletableFuture.supplyAsync(() -> read(process));
   }
 
-  /** Starts the program if the bundle declares anything; the brokers may still be starting. */
+  /**
+   * Starts the provisioner if the bundle has a declared state. The brokers may still be starting.
+   */
   public static Optional<Provisioner> start(ManifestModel bundle, LocalCluster cluster)
       throws LocalException {
     StringBuilder state = new StringBuilder();
@@ -72,14 +76,14 @@ public final class Provisioner {
         cluster.startChild(PROGRAM, HEAP, arguments, first.log().resolveSibling("provision.log")));
   }
 
-  /** Returns the first group of each match. */
+  /** Returns the first capture group of each match. */
   private static List<String> words(Pattern line, String state) {
     return line.matcher(state).results().map(found -> found.group(1)).toList();
   }
 
   /**
-   * Returns the declared state, with replication capped at the number of brokers, and without the
-   * controllers: here they vote from the start.
+   * Adapts the declared state for local use. Replication is capped at the number of brokers, and
+   * controller entries are removed because local controllers are voters from the start.
    */
   static String forBrokers(String state, int brokers) {
     return REPLICAS
@@ -88,29 +92,29 @@ public final class Provisioner {
             found -> found.group(1) + "=" + Math.min(brokers, Integer.parseInt(found.group(2))));
   }
 
-  /** Returns whether a workload runs the program in the cluster. */
+  /** Returns whether a workload runs the provisioner. */
   static boolean isRunBy(Workload workload) {
     return workload.allContainers().stream()
         .flatMap(container -> container.words("command").stream())
         .anyMatch(word -> word.text().equals(PROGRAM));
   }
 
-  /** Returns whether the program has ended. */
+  /** Returns whether the provisioner has exited. */
   public boolean isDone() {
     return lines.isDone() && !process.isAlive();
   }
 
   /**
-   * Returns a line for each change; ends the program if it still runs.
+   * Returns one line for each applied change. Kills the provisioner if it is still running.
    *
-   * @throws LocalException where the brokers do not hold what is declared, with the reason
+   * @throws LocalException if the declared state was not applied; the message includes the reason
    */
   public List<String> end() throws LocalException {
     boolean isDone = isDone();
     process.destroyForcibly();
     List<String> said = lines.join();
     if (!isDone || process.exitValue() != 0) {
-      throw new LocalException("What kafka.yaml declares is not there" + (isDone ? "" : " in time")
+      throw new LocalException("The state declared in kafka.yaml was not applied" + (isDone ? "" : " in time")
           + (said.isEmpty() ? "" : ": " + String.join(" ", said)));
     }
     return said.subList(0, said.size() - 1);

@@ -23,12 +23,12 @@ import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
 /**
- * The directory that one cluster is run in, and its mark: a file that names the process that owns
- * it, by process id and start. The owner holds a lock on it for as long as it lives. Nothing
- * without a mark is ever deleted.
+ * The working directory of a local cluster, protected by a marker file. The marker records the
+ * owner's PID and start time, and the owner holds a lock on it until it exits. A directory without
+ * a marker is never emptied.
  */
 public final class RunDirectory implements AutoCloseable {
-  /** The name of the mark. */
+  /** The name of the marker file. */
   static final String MARK = PluginFiles.RUN_MARK;
 
   private static final String HEADER = "A cluster of kafka-k3s runs, or ran, in this directory.";
@@ -36,16 +36,19 @@ public final class RunDirectory implements AutoCloseable {
   private static final String ANOTHER =
       "Name an empty directory; mvn clean removes what a build has left.";
   private static final int MAX_BYTES = 1 << 20;
-  // Far behind the text, so that where locks are mandatory others can still read who owns it.
+  // Lock a byte far past the text, so the owner stays readable on systems with mandatory locks.
   private static final long LOCKED = Long.MAX_VALUE - 1;
 
   private final Path path;
-  /** Not written to as a channel: an interrupted thread would close it, and lose the lock. */
+  /**
+   * The marker file. It is not written through a channel, because a thread interrupt would close
+   * the channel and release the lock.
+   */
   private final RandomAccessFile mark;
 
   private final Object key;
   private boolean isClosed;
-  /** Never reset: once the mark is closed, another file may get the same key. */
+  /** Never reset, because another file may reuse the marker's file key after it is closed. */
   private volatile boolean isLost;
 
   private RunDirectory(Path path, RandomAccessFile mark, Object key) {
@@ -55,17 +58,17 @@ public final class RunDirectory implements AutoCloseable {
   }
 
   /**
-   * Makes a directory this process's own and empties it of what an earlier run has left, in
-   * directories of several clusters as well.
+   * Takes ownership of a directory and deletes the files of earlier runs, including the
+   * subdirectories of a multi-cluster run.
    *
-   * @throws LocalException where it holds something else, or another run uses it
+   * @throws LocalException if the directory contains unrelated files or is used by another run
    */
   public static RunDirectory claim(Path directory) throws LocalException {
     Path path = directory.toAbsolutePath().normalize();
     try {
       Files.createDirectories(path);
       Path file = path.resolve(MARK);
-      // In this order: another run may be making its mark at this moment.
+      // Check in this order, because another run may be creating its marker concurrently.
       if (!isEmpty(path) && !Files.isRegularFile(file, LinkOption.NOFOLLOW_LINKS)) {
         throw new LocalException(
             "The directory " + path + " contains files, but no marker file of this plugin (" + MARK
@@ -129,7 +132,7 @@ public final class RunDirectory implements AutoCloseable {
   }
 
   private static List<String> read(FileChannel mark) throws IOException {
-    // The stream is left open: closing it would close the channel, and lose the lock.
+    // Leave the stream open: closing it would close the channel and release the lock.
     byte[] bytes = Channels.newInputStream(mark).readNBytes(MAX_BYTES);
     return new String(bytes, StandardCharsets.UTF_8).lines().toList();
   }
@@ -148,14 +151,14 @@ public final class RunDirectory implements AutoCloseable {
     for (Path entry : entries) {
       if (Files.isRegularFile(entry.resolve(MARK), LinkOption.NOFOLLOW_LINKS)
           && !Files.isSymbolicLink(entry)) {
-        // One of several clusters: it may be in use, or have left processes.
+        // A subdirectory of a multi-cluster run. Claim it first in case it is still in use.
         claim(entry).close();
       }
       delete(entry);
     }
   }
 
-  /** Deletes a file or a directory with all that is in it; links are not followed. */
+  /** Deletes a file or directory recursively, without following symbolic links. */
   public static void delete(Path root) throws IOException {
     if (!Files.exists(root, LinkOption.NOFOLLOW_LINKS)) {
       return;
@@ -169,14 +172,13 @@ public final class RunDirectory implements AutoCloseable {
     }
   }
 
-  /** Returns the directory. */
   public Path path() {
     return path;
   }
 
   /**
-   * Returns whether the directory is still this run's. {@code mvn clean} deletes it with its lock,
-   * and the next build may have claimed it.
+   * Returns whether this run still owns the directory. {@code mvn clean} deletes the directory with
+   * its lock, after which another build may claim it.
    */
   boolean isOwned() {
     try {
@@ -188,8 +190,9 @@ public final class RunDirectory implements AutoCloseable {
   }
 
   /**
-   * Removes what processes of this run have written after the directory was deleted: files without
-   * a mark would stop the next run. Does nothing if the next run has claimed the directory.
+   * Deletes files that this run's processes wrote after the directory was removed, because files
+   * without a marker would block the next run. Does nothing if another run has claimed the
+   * directory.
    */
   void removeRemains() {
     try {
@@ -197,11 +200,13 @@ public final class RunDirectory implements AutoCloseable {
         delete(path);
       }
     } catch (IOException e) {
-      // The next run says what is in its way.
+      // The next run reports the leftover files.
     }
   }
 
-  /** Returns what the system knows the mark by, whatever its name; null where it does not say. */
+  /**
+   * Returns the marker's file key (such as its inode), or null if the platform has no file keys.
+   */
   private static Object keyOf(Path path) throws IOException {
     return Files.readAttributes(
             path.resolve(MARK), BasicFileAttributes.class, LinkOption.NOFOLLOW_LINKS)
@@ -213,7 +218,7 @@ public final class RunDirectory implements AutoCloseable {
     mark.write((line + "\n").getBytes(StandardCharsets.UTF_8));
   }
 
-  /** Releases the directory: the next run may empty it. */
+  /** Releases the directory, so that the next run may empty it. */
   @Override
   public synchronized void close() {
     if (isClosed) {
@@ -224,20 +229,20 @@ public final class RunDirectory implements AutoCloseable {
       append(CLOSED);
       mark.close();
     } catch (IOException e) {
-      // The lock goes with this process at the latest, and the mark says who that was.
+      // The lock is released when this process exits, and the marker identifies the process.
     }
   }
 
   /**
-   * The process that a mark names.
+   * The process recorded in a marker file.
    *
-   * @param pid its id
-   * @param start when it started, in milliseconds since 1970; 0 where the system does not say
+   * @param pid the process ID
+   * @param start the start time in epoch milliseconds, or 0 if the platform does not report it
    */
   private record Owner(long pid, long start) {
     private static final Pattern LINE = Pattern.compile("owner ([0-9]{1,18}) ([0-9]{1,18})");
 
-    /** The system's clock may be set between two looks at the same process. */
+    /** Allowed difference in start times, in ms, since the system clock may be adjusted. */
     private static final long TOLERANCE = 2_000;
 
     static String line() {

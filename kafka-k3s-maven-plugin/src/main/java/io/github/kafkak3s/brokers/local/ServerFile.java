@@ -16,9 +16,9 @@ import java.util.Map;
 import java.util.Optional;
 
 /**
- * The properties file of a pod: the bundle's own text where there is one, below it what environment
- * and command line add, and below that what is different on this machine. Of a key that stands
- * twice Kafka takes the last ({@code java.util.Properties}).
+ * Builds a pod's server properties file from three sections: the bundle's own file, if any, then
+ * settings from the environment and command line, then local overrides. For duplicate keys, Kafka
+ * uses the last value ({@code java.util.Properties}).
  */
 final class ServerFile {
 
@@ -27,7 +27,7 @@ final class ServerFile {
   private final LocalChanges replacements;
   private final Map<String, Line> replaced = new LinkedHashMap<>();
 
-  /** The value of an option here, and why it is another than the bundle's; empty says nothing. */
+  /** A local override and the reason for it. Overrides with an empty reason are not reported. */
   private record Line(String value, String why) {}
 
   ServerFile(KafkaNode node, PodVariables variables, LocalChanges replacements) {
@@ -44,34 +44,34 @@ final class ServerFile {
     return node.nodeId().orElseThrow();
   }
 
-  /** Returns an option's text as the bundle gives it, not Kafka's default. */
+  /** Returns a property's value in the bundle, ignoring Kafka's default. */
   Optional<String> given(String option) throws LocalException {
     Optional<NodeOption> fact = node.effective().withImageDefaults(option);
     return fact.isEmpty() ? Optional.empty() : Optional.of(text(fact.get()));
   }
 
-  /** Returns an option's text as it is on this machine so far, Kafka's default left out. */
+  /** Returns a property's value with local overrides applied, ignoring Kafka's default. */
   Optional<String> current(String option) throws LocalException {
     Line line = replaced.get(option);
     return line == null ? given(option) : Optional.of(line.value());
   }
 
-  /** Returns whether an option has another value than the bundle's. */
+  /** Returns whether a property is overridden locally. */
   boolean isReplaced(String option) {
     return replaced.containsKey(option);
   }
 
-  /** Returns the listeners as they are on this machine so far; none where they are malformed. */
+  /** Returns the listeners with local overrides applied, or an empty list if they are malformed. */
   List<ListenerAddress> listeners() throws LocalException {
     return ListenerAddress.parseAll(listenersText()).orElse(List.of());
   }
 
-  /** Returns the text of the listeners, Kafka's default where there is none. */
+  /** Returns the value of {@code listeners}, or Kafka's default if it is unset. */
   String listenersText() throws LocalException {
     return current("listeners").orElse(node.effective().catalogue().defaultOf("listeners"));
   }
 
-  /** Returns the address that a listener is advertised as, if it is. */
+  /** Returns the advertised address of a listener, if it has one. */
   Optional<ListenerAddress> advertised(String listener) throws LocalException {
     return current("advertised.listeners").flatMap(ListenerAddress::parseAll).stream()
         .flatMap(List::stream)
@@ -79,35 +79,35 @@ final class ServerFile {
         .findFirst();
   }
 
-  /** Returns the voters as they are on this machine so far; none where they are malformed. */
+  /** Returns the voters with local overrides applied, or an empty list if they are malformed. */
   List<Voter> voters() throws LocalException {
     return current("controller.quorum.voters").flatMap(Voter::parseAll).orElse(List.of());
   }
 
-  /** Returns whether it stores partitions here. */
+  /** Returns whether the pod has the broker role locally. */
   boolean isBroker() throws LocalException {
     return has("process.roles", "broker") || node.isBroker();
   }
 
-  /** Returns whether it votes in the quorum here. */
+  /** Returns whether the pod has the controller role locally. */
   boolean isController() throws LocalException {
     return has("process.roles", "controller") || node.isController();
   }
 
-  /** Returns whether the quorum uses a listener. */
+  /** Returns whether a listener is a controller listener. */
   boolean isOfQuorum(ListenerAddress listener) throws LocalException {
     return has("controller.listener.names", listener.name())
         || node.listeners().stream()
             .anyMatch(each -> each.isController() && each.name().equals(listener.name()));
   }
 
-  /** Returns whether a list has an item on this machine so far, in upper or lower case. */
+  /** Returns whether a list property currently contains an item, ignoring case. */
   boolean has(String option, String item) throws LocalException {
     return CommaList.split(current(option).orElse("").strip()).stream()
         .anyMatch(item::equalsIgnoreCase);
   }
 
-  /** Returns the listeners that the quorum does not use. */
+  /** Returns all listeners except controller listeners. */
   List<ListenerAddress> brokerListeners() throws LocalException {
     List<ListenerAddress> all = new ArrayList<>();
     for (ListenerAddress listener : listeners()) {
@@ -118,10 +118,7 @@ final class ServerFile {
     return all;
   }
 
-  /**
-   * Returns the listeners that are for clients: those that neither quorum nor brokers use; where
-   * there are none, the brokers' own.
-   */
+  /** Returns the client listeners, or the inter-broker listener if the broker has no others. */
   List<ListenerAddress> clientListeners() throws LocalException {
     List<ListenerAddress> all = brokerListeners();
     List<ListenerAddress> others = all.stream()
@@ -131,8 +128,8 @@ final class ServerFile {
   }
 
   /**
-   * Gives an option another value, which {@link #note} reports. Where it has one already, the first
-   * reason stays.
+   * Overrides a property; {@link #note} reports the change. If the property is already overridden,
+   * the original reason is kept.
    */
   void replace(String option, String value, String why) throws LocalException {
     Line before = replaced.get(option);
@@ -143,12 +140,12 @@ final class ServerFile {
     }
   }
 
-  /** Sets an option; the caller reports it. */
+  /** Overrides a property without reporting it; the caller reports the change. */
   void put(String option, String value) {
     replaced.put(option, new Line(value, ""));
   }
 
-  /** Reports what is replaced. */
+  /** Records the overrides as local changes. */
   void note() throws LocalException {
     for (Map.Entry<String, Line> line : replaced.entrySet()) {
       if (!line.getValue().why().isEmpty()) {
@@ -162,7 +159,7 @@ final class ServerFile {
     }
   }
 
-  /** Returns a value as a report may show it. */
+  /** Returns a value for display in a report, with secrets masked. */
   private String shown(String option, String value) {
     boolean isSecret = node.effective()
         .withImageDefaults(option)
@@ -184,16 +181,16 @@ final class ServerFile {
         added.put(fact.name(), text(fact));
       }
     }
-    append(text, "What image, environment and command line say.", added);
+    append(text, "Settings from the image, environment and command line.", added);
     Map<String, String> different = new LinkedHashMap<>();
     replaced.forEach((option, line) -> different.put(option, line.value()));
-    append(text, "What is different on this machine.", different);
+    append(text, "Local overrides.", different);
     return text.toString();
   }
 
   private static void append(StringBuilder text, String comment, Map<String, String> options) {
     if (!options.isEmpty()) {
-      // An empty line more: the last one may end with a backslash.
+      // Add an empty line in case the previous line ends with a continuation backslash.
       text.append(text.length() == 0 ? "" : "\n\n");
       text.append("# ").append(comment).append('\n').append(PropertiesText.write(options));
     }

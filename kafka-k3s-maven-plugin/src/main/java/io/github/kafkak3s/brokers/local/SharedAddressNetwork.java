@@ -17,14 +17,16 @@ import java.util.Optional;
 import java.util.stream.IntStream;
 
 /**
- * Ports of one address for every listener of every pod, advertised as such: of 127.0.0.1, if no
- * other is given. They are a block that no other run on this machine uses: the run that listens on
- * the first of them owns it. They lie below the ports that systems give to outgoing connections:
- * while a broker is down, a client that comes back to it again and again would sooner or later be
- * given the broker's own port as its source, and so keep the broker from returning.
+ * A network in which all pods share one address (127.0.0.1 by default) and each listener gets its
+ * own port.
  *
- * <p>Listeners for clients may have fixed ports. Whoever has the UDP port of the same number, which
- * Kafka does not use, owns such a port: also before its broker listens, and while that is down.
+ * <p>A run reserves a block of ports by listening on the block's first port. The blocks are below
+ * the ephemeral range. Otherwise a client that keeps reconnecting to a stopped broker could
+ * eventually get the broker's port as its source port and prevent the restart.
+ *
+ * <p>Client listeners may use fixed ports. A fixed port is reserved by binding the UDP port with
+ * the same number, which Kafka does not use. The reservation therefore also holds while the broker
+ * is down.
  */
 final class SharedAddressNetwork implements Network {
   private static final String LOCALHOST = "127.0.0.1";
@@ -42,7 +44,7 @@ final class SharedAddressNetwork implements Network {
   private final Map<KafkaNode, Map<String, Integer>> ports = new LinkedHashMap<>();
   private int last;
 
-  /** Claims the first free block, searched from one that differs from process to process. */
+  /** Reserves the first free port block, starting the search at an offset based on the PID. */
   SharedAddressNetwork(Optional<FixedPorts> fixed) throws LocalException {
     this.fixed = fixed;
     this.host = fixed.map(FixedPorts::host).orElse(LOCALHOST);
@@ -57,7 +59,7 @@ final class SharedAddressNetwork implements Network {
     this.last = claim.getLocalPort();
   }
 
-  /** Returns the address of this machine that a name means. */
+  /** Resolves a host name and checks that the address belongs to this machine. */
   private static String addressOf(String host) throws LocalException {
     String help = " Brokers listen on the address that clients use: write 127.0.0.1, or one that"
         + " containers reach too, as 172.17.0.1 of Docker on Linux.";
@@ -81,7 +83,7 @@ final class SharedAddressNetwork implements Network {
     }
   }
 
-  /** Returns the next port that nothing listens on. */
+  /** Returns the next free port in the reserved block. */
   private int nextPort() throws LocalException {
     while (last + 1 < claim.getLocalPort() + SIZE) {
       last++;
@@ -118,7 +120,7 @@ final class SharedAddressNetwork implements Network {
     }
   }
 
-  /** Gives the listeners for clients their ports. */
+  /** Assigns the fixed ports to the client listeners. */
   private void fix(List<ServerFile> pods, int first) throws LocalException {
     Map<String, List<KafkaNode>> listeners = new LinkedHashMap<>();
     for (ServerFile pod : pods) {

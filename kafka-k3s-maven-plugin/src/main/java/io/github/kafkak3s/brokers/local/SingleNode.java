@@ -14,7 +14,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
 
-/** Runs the first broker in place of all nodes, as its own quorum. */
+/** Reduces a cluster to its first broker, which also acts as the only controller. */
 final class SingleNode {
   private static final String WHY = "one node runs in place of all";
   private static final String QUORUM = "CONTROLLER";
@@ -33,7 +33,7 @@ final class SingleNode {
     return cluster.brokers().get(0);
   }
 
-  /** Makes it broker and only voter, with one replica of everything. */
+  /** Configures the pod as broker and sole voter, with all replica counts set to 1. */
   static void apply(ServerFile pod, String address) throws LocalException {
     Optional<ListenerAddress> quorum = Optional.empty();
     for (ListenerAddress listener : pod.listeners()) {
@@ -61,14 +61,14 @@ final class SingleNode {
     }
   }
 
-  /** The quorum options of the controllers, which this node needs too. */
+  /** Requests client certificates on an SSL controller listener, as the real controllers do. */
   private static void askForCertificate(ServerFile pod, String quorum) throws LocalException {
     if (pod.has("listener.security.protocol.map", quorum + ":" + SecurityProtocol.SSL)) {
       pod.replace(ListenerOption.prefix(quorum) + "ssl.client.auth", "requested", WHY);
     }
   }
 
-  /** Returns the options that set numbers of replicas, Kafka's defaults included. */
+  /** Returns the replica count properties whose value, including Kafka's default, is above 1. */
   private static List<String> counts(Options options) {
     return Stream.concat(
             options.catalogue().options(OptionKind.BROKER).stream().map(KafkaOption::name),

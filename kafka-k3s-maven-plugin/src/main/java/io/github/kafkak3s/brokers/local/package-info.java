@@ -1,5 +1,5 @@
 /**
- * Real Kafka processes on this machine, made from what a bundle was seen to run: their files,
- * addresses and disks, their start and end. {@code local.child} is what runs inside of them.
+ * Runs the Kafka nodes of a bundle as local processes, and manages their files, addresses, disks
+ * and lifecycle. The code that runs inside those processes is in {@code local.child}.
  */
 package io.github.kafkak3s.brokers.local;

@@ -3,8 +3,8 @@ package io.github.kafkak3s.brokers.rehearse;
 import static java.lang.Long.parseLong;
 
 /**
- * Parses the output of the rehearsal's clients, one event a line, as
- * {@code local.child.ClientTraffic} and {@code ClusterWatch} write it; ignores other lines.
+ * Parses the event lines that {@code local.child.ClientTraffic} and {@code ClusterWatch} print.
+ * Other lines are ignored.
  */
 record ClientEvents(RecordLedger ledger, TimelineRecorder recorder) {
   void hear(String[] line) {
@@ -23,7 +23,7 @@ record ClientEvents(RecordLedger ledger, TimelineRecorder recorder) {
       case "partition" ->
         recorder.partition(line[2], (int) parseLong(line[3]), line[4], line[5], parseLong(line[1]));
       default -> {
-        // A library has written to standard output.
+        // Ignore lines that a library wrote to standard output.
       }
     }
   }

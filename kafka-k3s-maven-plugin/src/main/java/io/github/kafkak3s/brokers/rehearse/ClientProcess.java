@@ -15,7 +15,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicInteger;
 
-/** {@code local.child.RehearsalClient} in a child process. */
+/** Communicates with a {@code local.child.RehearsalClient} that runs in a child process. */
 final class ClientProcess implements RehearsalClients, AutoCloseable {
   private final Process process;
   private final Writer requests;
@@ -27,10 +27,10 @@ final class ClientProcess implements RehearsalClients, AutoCloseable {
   private record Asked(List<List<String>> rows, CompletableFuture<List<List<String>>> answer) {}
 
   /**
-   * Talks to it.
+   * Attaches to a client process and starts reading its output.
    *
-   * @param process it
-   * @param log where what it logs goes
+   * @param process the running client process
+   * @param log the client's log file, for error messages
    */
   ClientProcess(Process process, Path log, ClientEvents events) {
     this.process = process;
@@ -67,7 +67,7 @@ final class ClientProcess implements RehearsalClients, AutoCloseable {
         hear(line.split("\t", -1));
       }
     } catch (IOException | UncheckedIOException e) {
-      // The same as its end.
+      // Treat a read error as the end of the process.
       process.destroyForcibly();
     } finally {
       for (Asked each : asked.values()) {

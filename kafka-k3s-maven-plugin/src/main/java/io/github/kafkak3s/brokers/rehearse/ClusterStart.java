@@ -14,11 +14,12 @@ import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 
 /**
- * Starts every pod as its workload does and waits until the cluster has formed: a leader of the
- * quorum that every voter follows, and every broker registered, serving and reachable.
+ * Starts all pods as their workloads would, and waits for the cluster to form. The cluster has
+ * formed when every voter follows a quorum leader and every broker is registered, ready and
+ * reachable.
  */
 final class ClusterStart implements StepActions {
-  /** The time without any progress after which the start has failed, in ms. */
+  /** Startup fails if it makes no progress for this long, in ms. */
   private static final long STALL_TIMEOUT = 60_000;
 
   /** How long registered brokers may refuse connections, in ms. */
@@ -26,20 +27,19 @@ final class ClusterStart implements StepActions {
 
   private static final long REQUEST_TIMEOUT = 3_000;
 
-  /** After so many failures a pod is not expected to start. */
+  /** Startup is abandoned when a pod has failed this many times. */
   private static final int MAX_FAILURES = 3;
 
   private final RehearsalContext context;
   private Census census = Census.NONE;
 
   /**
-   * What clients see of the cluster.
+   * A snapshot of the cluster as seen by a client.
    *
-   * @param leader the id that leads the quorum; -1 for none
-   * @param voters how far each voter, by id, has read the log; -1 for one that never did
-   * @param brokers the brokers that are registered and not fenced, by id: what is wrong with their
-   *     addresses, empty for nothing
-   * @param refusal why no broker responds; empty where one does
+   * @param leader the ID of the quorum leader, or -1 if the quorum has none
+   * @param voters the log position of each voter by ID; -1 if the voter has never fetched
+   * @param brokers the connection error for each unfenced broker by ID; empty if it is reachable
+   * @param refusal the error if no broker responded; otherwise empty
    */
   record Census(
       int leader, Map<Integer, Long> voters, Map<Integer, String> brokers, String refusal) {
@@ -50,7 +50,7 @@ final class ClusterStart implements StepActions {
       return voters.keySet().stream().filter(id -> voters.get(id) <= 0).toList();
     }
 
-    /** Returns the ids of those brokers that are not registered, or fenced. */
+    /** Returns the IDs of the given brokers that are unregistered or fenced. */
     List<Integer> missing(List<PodHandle> pods) {
       return pods.stream()
           .map(PodHandle::id)
@@ -78,7 +78,7 @@ final class ClusterStart implements StepActions {
     return new Result(true, pods + " formed a cluster in " + time + ", led by " + leader, details);
   }
 
-  /** Workloads start in parallel; with OrderedReady, each pod waits for the one before it. */
+  /** Starts all workloads in parallel. With OrderedReady, each pod waits for its predecessor. */
   private void start() throws TimeIsOver, LocalException, InterruptedException {
     List<PodHandle> atOnce = new ArrayList<>();
     List<List<PodHandle>> inOrder = new ArrayList<>();
@@ -144,7 +144,7 @@ final class ClusterStart implements StepActions {
     return false;
   }
 
-  /** Returns which pods are ready and how often each has failed, for comparison. */
+  /** Returns each pod's readiness and failure count, used to detect progress. */
   private List<String> podStates() {
     PodSupervisor supervisor = context.supervisor();
     return context.pods().stream()
@@ -166,7 +166,7 @@ final class ClusterStart implements StepActions {
       List<List<String>> rows = RehearsalContext.answer(quorum);
       Map<Integer, Long> voters = new LinkedHashMap<>();
       for (List<String> row : rows.subList(1, rows.size())) {
-        // Positions change all the time; only whether a voter has one is of interest.
+        // Offsets change constantly, so only record whether the voter has fetched at all.
         voters.put(Integer.valueOf(row.get(0)), Math.min(1, Long.parseLong(row.get(1))));
       }
       return new Census(Integer.parseInt(rows.get(0).get(0)), voters, brokers, "");
@@ -182,7 +182,7 @@ final class ClusterStart implements StepActions {
         && context.supervisor().areReady(context.pods());
   }
 
-  /** A broker is registered a moment before it accepts connections. */
+  /** Returns whether all brokers accept connections, which happens shortly after they register. */
   private boolean isReachable() {
     return census.brokers().values().stream().allMatch(String::isEmpty);
   }

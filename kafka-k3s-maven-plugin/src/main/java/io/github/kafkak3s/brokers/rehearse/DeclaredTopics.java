@@ -9,10 +9,10 @@ import java.util.Optional;
 /** Applies the declared topics and users, before the rehearsal creates its own topics. */
 record DeclaredTopics(RehearsalContext context, Program provisioner, StepActions next)
     implements StepActions {
-  /** How long the program may take, in ms. */
+  /** The provisioner timeout, in ms. */
   private static final long TIMEOUT = 120_000;
 
-  /** Starts the program; empty if the bundle has none. */
+  /** Starts the provisioner, or returns empty if the bundle does not have one. */
   interface Program {
     Optional<Provisioner> start() throws LocalException;
   }

@@ -5,11 +5,11 @@ import io.github.kafkak3s.brokers.local.secure.RefusedClient;
 import java.util.ArrayList;
 import java.util.List;
 
-/** Connects with credentials that the brokers must reject. */
+/** Checks that the brokers reject clients with invalid credentials or missing ACLs. */
 record DeniedClients(RehearsalContext context) {
   private static final long TIMEOUT = 15_000;
 
-  /** Returns a sentence for each client that was accepted, or rejected for another reason. */
+  /** Describes each client that was accepted, or was rejected with an unexpected error. */
   List<String> failures(String topic) throws TimeIsOver, LocalException, InterruptedException {
     List<String> failures = new ArrayList<>();
     for (RefusedClient client : context.refusedClients()) {
@@ -37,7 +37,7 @@ record DeniedClients(RehearsalContext context) {
     return "a client connects to listener " + client.listener() + " with " + client.what();
   }
 
-  /** Returns the end of the summary if all were rejected. */
+  /** Returns the text to append to the step summary if all clients were rejected. */
   String summary() {
     int count = context.refusedClients().size();
     return switch (count) {

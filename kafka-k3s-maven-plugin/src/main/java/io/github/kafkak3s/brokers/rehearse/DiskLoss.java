@@ -10,14 +10,18 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * Loses one disk more than is survived, and counts what is gone. Where that is the only copies of a
- * partition, their brokers lose their disks together. Then all voters are down and a majority of
- * them is back first, without its volumes: where they are formatted anew, they elect a leader that
- * knows nothing, and the others forget everything for it. A guarded format step refuses that, and
- * once the volumes are attached again, so is everything. Everything is read before and after.
+ * The rehearsal step that destroys one more disk than the cluster tolerates and counts the lost
+ * records. All records are read before and after each scenario.
+ *
+ * <p>First, if the smallest such failure is the loss of all replicas of a partition, those brokers
+ * lose their disks together.
+ *
+ * <p>Then all voters stop, and a majority restarts first with empty volumes. If these voters are
+ * reformatted, they elect a leader with an empty log and the other nodes discard their data. A
+ * guarded format step prevents this, and the cluster recovers when the volumes are reattached.
  */
 final class DiskLoss implements StepActions {
-  /** How long empty voters have the quorum for themselves before the others come, in ms. */
+  /** How long the empty voters run before the other pods start, in ms. */
   private static final long HEAD_START = 5_000;
 
   private final RehearsalContext context;
@@ -45,7 +49,7 @@ final class DiskLoss implements StepActions {
     return new Result(isWell, String.join("; ", summaries), details);
   }
 
-  /** Returns the brokers of a partition whose loss is the smallest that loses something. */
+  /** Returns the brokers of a partition whose replicas form a smallest failure that loses data. */
   private List<String> lastCopies() {
     Optional<Integer> size =
         model.smallestLoss().filter(each -> !each.cause().isQuorum()).map(MinimalFailure::size);
@@ -56,7 +60,7 @@ final class DiskLoss implements StepActions {
         .orElse(List.of());
   }
 
-  /** Returns whether every guarantee held. */
+  /** Destroys the disks of the given brokers and returns whether all guarantees held. */
   private boolean loseCopies(List<String> copies)
       throws TimeIsOver, LocalException, InterruptedException {
     List<PodHandle> pods = copies.stream().map(context::pod).toList();
@@ -74,7 +78,7 @@ final class DiskLoss implements StepActions {
     return claim.observed().isPresent() && !claim.isBroken();
   }
 
-  /** Returns whether no record was lost. */
+  /** Restarts a majority of voters with empty disks and returns whether all records survived. */
   private boolean haveEmptyVoters() throws TimeIsOver, LocalException, InterruptedException {
     List<PodHandle> voters = model.voters().stream().map(context::pod).toList();
     List<PodHandle> empty = model.majority().stream().map(context::pod).toList();
@@ -111,14 +115,14 @@ final class DiskLoss implements StepActions {
     return claim.observed().orElse(false);
   }
 
-  /** Waits until pods serve, and then for as long as they may take to forget something. */
+  /** Waits until the pods are ready, then allows time for any data loss to happen. */
   private void settle(List<PodHandle> pods)
       throws TimeIsOver, LocalException, InterruptedException {
     context.await(RehearsalContext.START_TIMEOUT, () -> context.supervisor().areReady(pods));
     context.await(HEAD_START, () -> false);
   }
 
-  /** Reads every partition and records how many records were lost since the last time. */
+  /** Reads every partition and records how many records were lost since the previous check. */
   private Prediction claim(
       String event,
       List<String> pods,
@@ -146,7 +150,10 @@ final class DiskLoss implements StepActions {
     return claim;
   }
 
-  /** Where the pods refuse, no disk is lost in the end, and only an empty quorum may do harm. */
+  /**
+   * Predicts whether records survive. If the pods refused to format, no disk is ultimately lost, so
+   * only an empty quorum could cause data loss.
+   */
   private Optional<Boolean> expected(List<String> empty, boolean isRefused) {
     Optional<MinimalFailure> smallest = model.smallestLoss();
     return isRefused && smallest.filter(each -> each.cause().isQuorum()).isEmpty()

@@ -18,8 +18,9 @@ import java.util.Optional;
 import java.util.Set;
 
 /**
- * What the model expects of promises. A proof counts for every placement of replicas: fewer pods
- * than its smallest failure has break nothing. For more, the placement that there is decides.
+ * Predicts from the availability model whether each promise holds during a failure. The model
+ * covers every replica placement, so a failure smaller than its minimal failure breaks nothing. For
+ * larger failures, the prediction uses the actual placement.
  */
 final class Expectation {
   private final Optional<Proof> proof;
@@ -37,26 +38,27 @@ final class Expectation {
         .toList();
   }
 
-  /** Returns the smallest failure that breaks a promise; empty where the model cannot say. */
+  /** Returns the smallest failure that breaks a promise, or empty if the model has no result. */
   Optional<MinimalFailure> smallest(Promise promise, Failure failure) {
     return proof.flatMap(all -> all.smallest(promise, failure));
   }
 
-  /** Returns the smallest failure, of the sort a guarantee is about, that breaks its promise. */
+  /**
+   * Returns the smallest node or zone failure, depending on the guarantee, that breaks its promise.
+   */
   Optional<MinimalFailure> smallest(Guarantee guarantee) {
     return smallest(
         guarantee.promise(), guarantee.domain() == Domain.NODE ? Failure.NODE : Failure.ZONE);
   }
 
-  /** Returns the smallest set of pods whose disks cannot be lost without losing records. */
+  /** Returns the smallest set of pods whose disk loss causes record loss. */
   Optional<MinimalFailure> smallestLoss() {
     return smallest(Promise.DURABILITY, Failure.POD);
   }
 
   /**
-   * Returns the pods that go with the failures of a guarantee: those that break it, where so few
-   * do, else as many of the smallest failures that do as are allowed. None where the model cannot
-   * say.
+   * Returns the pods to kill to test a guarantee: the model's minimal failure, limited to the
+   * number of failures that the guarantee tolerates. Empty if the model has no result.
    */
   List<String> taken(Guarantee guarantee) {
     return smallest(guarantee).stream()
@@ -67,8 +69,8 @@ final class Expectation {
   }
 
   /**
-   * Returns whether a promise holds during a rolling update; empty where the model cannot say.
-   * Creating topics is not expected to work then.
+   * Predicts whether a promise holds during a rolling update; empty if the model has no result.
+   * Topic creation is not expected to work during the update.
    */
   Optional<Boolean> holdsInRoll(Promise promise, int brokers) {
     return smallest(promise, Failure.ROLL)
@@ -91,10 +93,10 @@ final class Expectation {
   }
 
   /**
-   * Returns whether a promise holds while some pods are away; empty where the model cannot say.
+   * Predicts whether a promise holds while some pods are down; empty if the model has no result.
    *
-   * @param topics the topics that are written to, by name
-   * @param before who had each of their partitions when the pods went away
+   * @param topics the topics that receive traffic, by name
+   * @param before the replica assignment of each partition when the pods went down
    */
   Optional<Boolean> holds(
       Promise promise,
@@ -129,10 +131,10 @@ final class Expectation {
   }
 
   /**
-   * Returns whether all that is acknowledged is kept where some pods lose their disks together and
-   * come back; empty where the model cannot say.
+   * Predicts whether all acknowledged records survive when the given pods lose their disks together
+   * and restart. Empty if the model has no result.
    *
-   * @param replicas who has each partition
+   * @param replicas the replica assignment of each partition
    */
   Optional<Boolean> keepsWithout(Collection<String> lost, Map<String, Replicas> replicas) {
     Optional<MinimalFailure> smallest = smallestLoss();
@@ -142,7 +144,7 @@ final class Expectation {
     if (replicas.values().stream().anyMatch(each -> lost.containsAll(each.all()))) {
       return Optional.of(false);
     }
-    // Whether empty voters are formatted is known where they are what breaks it first.
+    // The model only shows that empty voters get formatted if that is the minimal failure.
     boolean isQuorumLost = lost.stream().filter(voters::contains).count() > voters.size() / 2;
     return isQuorumLost
         ? smallest.filter(each -> each.cause().isQuorum()).map(each -> false)
@@ -150,8 +152,8 @@ final class Expectation {
   }
 
   /**
-   * Returns whether all that is acknowledged is there in the end where no disk is lost; empty where
-   * a replica that lacks records may become the leader.
+   * Predicts whether all acknowledged records survive if no disk is lost. Empty if unclean leader
+   * election may be enabled.
    */
   Optional<Boolean> keepsWhatIsAcknowledged() {
     boolean isClean = nodes.stream()
@@ -166,18 +168,18 @@ final class Expectation {
     return voters;
   }
 
-  /** Returns the first voters that are a majority, in order. */
+  /** Returns the first voters, in order, that together form a majority. */
   List<String> majority() {
     return voters.stream().limit(voters.size() / 2 + 1).toList();
   }
 
-  /** Returns whether so few of some pods are voters that empty ones cannot elect a leader. */
+  /** Returns whether the given pods include too few voters to elect a leader on their own. */
   boolean isMinority(Collection<String> pods) {
     return pods.stream().filter(voters::contains).count()
         <= voters.size() - majority().size();
   }
 
-  /** Returns whether a majority of the voters is left. */
+  /** Returns whether a majority of voters is still running while the given pods are down. */
   boolean hasQuorum(Collection<String> away) {
     return voters.stream().filter(voter -> !away.contains(voter)).count() > voters.size() / 2;
   }
@@ -186,7 +188,7 @@ final class Expectation {
     return replicas.all().stream().filter(pod -> !away.contains(pod)).count();
   }
 
-  /** Returns the topic of a partition {@code topic-0}. */
+  /** Returns the topic part of a partition name such as {@code topic-0}. */
   static String topic(String partition) {
     return partition.substring(0, partition.lastIndexOf('-'));
   }

@@ -16,9 +16,9 @@ import java.util.Set;
 import java.util.TreeSet;
 
 /**
- * Which pods are made to fail together: for each promise as many as it survives and the smallest
- * number that breaks it, for each guarantee those that its failures take along, and those whose
- * disks are lost together.
+ * Chooses the sets of pods to kill together. For each promise, it picks a set of the largest
+ * tolerated size and the smallest set that breaks the promise. It adds the pods affected by each
+ * guarantee's failures and the pods that lose their disks together.
  */
 final class FailureSets {
   private final RehearsalContext context;
@@ -29,10 +29,10 @@ final class FailureSets {
   }
 
   /**
-   * Returns the sets, smaller ones first, each in order.
+   * Returns the failure sets, smallest first, each sorted by pod name.
    *
-   * @param disks pods that are to be away together for their disks to be lost
-   * @param areSinglesDone whether no set of one pod is needed
+   * @param disks sets of pods that must be down together to lose their disks
+   * @param areSinglesDone whether to omit single-pod sets because they were already tested
    */
   static List<List<String>> of(
       RehearsalContext context,
@@ -47,7 +47,7 @@ final class FailureSets {
     guarantees.stream()
         .filter(each -> each.promise() != Promise.DURABILITY)
         .forEach(each -> found.keep(model.taken(each)));
-    // A pod that is down in another set too may lose its disk there.
+    // Skip a disk set if another set already takes those pods down.
     disks.stream()
         .filter(set -> found.sets.stream().noneMatch(each -> each.containsAll(set)))
         .forEach(found::keep);
@@ -58,8 +58,8 @@ final class FailureSets {
   }
 
   /**
-   * Returns each broker and the controller that leads, one by one: the leader first where it is a
-   * broker, and last those that may stay away.
+   * Returns a single-pod set for each broker and for the quorum leader. The leader comes first if
+   * it is a broker. The pods in {@code last} come last, so that they can stay down.
    */
   static List<List<String>> singles(RehearsalContext context, List<String> last) {
     String leader = context.recorder().leader();
@@ -89,7 +89,10 @@ final class FailureSets {
     }
   }
 
-  /** Without a quorum, existing producers continue until a broker fails. */
+  /**
+   * Returns pods that break the quorum. For writes, a broker is added, because existing producers
+   * continue without a quorum until a broker fails.
+   */
   private List<String> ofQuorum(Promise promise, MinimalFailure smallest) {
     List<String> pods = new ArrayList<>(smallest.pods());
     boolean hasBroker = pods.stream().anyMatch(pod -> context.pod(pod).node().isBroker());
@@ -99,7 +102,7 @@ final class FailureSets {
     return pods;
   }
 
-  /** Takes replicas of one partition of such topics, as they are. */
+  /** Picks enough replicas of a partition that matches the cause to break the promise. */
   private Optional<List<String>> ofReplicas(Promise promise, Cause cause) {
     int lost = promise == Promise.READS ? cause.replicas() : cause.replicas() - cause.minIsr() + 1;
     return context.recorder().replicas().entrySet().stream()

@@ -14,10 +14,11 @@ import java.util.function.Function;
 import java.util.stream.Stream;
 
 /**
- * Makes sets of pods fail one after the other: kills them, observes the others, and has them back.
+ * The rehearsal step that kills each set of pods in turn, observes the remaining cluster, and
+ * restarts the pods.
  */
 final class Failures implements StepActions {
-  /** What a busy machine may take longer than Kafka's own timeouts, in ms. */
+  /** Extra time beyond Kafka's own timeouts to allow for a busy machine, in ms. */
   private static final long RESERVE = 3_000;
 
   private static final long LONG_RESERVE = 30_000;
@@ -33,10 +34,10 @@ final class Failures implements StepActions {
   private final List<String> details = new ArrayList<>();
 
   /**
-   * Makes one.
+   * Creates the step.
    *
-   * @param sets the pods that fail together, each set in order
-   * @param next pods that may stay away in the end, for the next step begins with them
+   * @param sets the sets of pods to kill together, each sorted by pod name
+   * @param next pods that may stay down afterwards, because the next step starts by killing them
    */
   Failures(
       RehearsalContext context,
@@ -73,7 +74,7 @@ final class Failures implements StepActions {
     List<List<String>> left = new ArrayList<>(sets);
     while (goesOn && !left.isEmpty()) {
       List<String> away = away();
-      // What needs nothing to come back first is the next.
+      // Prefer a set that includes all stopped pods, so that no restart is needed first.
       Optional<List<String>> more = left.stream()
           .filter(set -> set.containsAll(away) && set.size() > away.size())
           .findFirst();
@@ -107,8 +108,8 @@ final class Failures implements StepActions {
   }
 
   /**
-   * Kills pods beside those that are away, and waits until the rest goes on, or until all timeouts
-   * are over in which Kafka finds out that they are gone and does something about it.
+   * Kills more pods, then waits until the cluster recovers or until Kafka's failure detection and
+   * failover timeouts have expired.
    */
   private void kill(List<String> names) throws TimeIsOver, LocalException, InterruptedException {
     String event = RehearsalContext.phrase(names, " is killed", " are killed");
@@ -148,7 +149,7 @@ final class Failures implements StepActions {
     }
   }
 
-  /** Starts all that is away and waits until everything is as it was; returns whether it is. */
+  /** Restarts all stopped pods and returns whether the cluster fully recovers. */
   private boolean giveBack() throws TimeIsOver, LocalException, InterruptedException {
     List<PodHandle> away = context.supervisor().stopped();
     if (!away.isEmpty()) {

@@ -7,12 +7,12 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 
-/** The guarantees of kafka.yaml, and those that every cluster should give. */
+/** The guarantees declared in kafka.yaml, and the implicit guarantees expected of every cluster. */
 record Guarantees(List<Guarantee> written) {
-  /** Expected of every cluster with several brokers. */
+  /** The implicit guarantee for every cluster with more than one broker. */
   static final String ROLL = "writes continue during a rolling update";
 
-  /** Expected of every cluster. */
+  /** The implicit guarantee that every cluster applies its topic replication settings. */
   static final String TOPICS = "topics get the configured replicas and min.insync.replicas";
 
   /** Acknowledged records survive as many lost disks as the model allows. */
@@ -22,8 +22,8 @@ record Guarantees(List<Guarantee> written) {
   static final String NOTHING_ERASED = "empty disks do not erase the data of other nodes";
 
   /**
-   * Returns what covers pods that fail at once: so many failures take so many pods wherever they
-   * run, and those that the model says go with them.
+   * Returns the first guarantee that covers the simultaneous failure of the given pods. A guarantee
+   * for n failures covers any n pods, and the pods that the model places in those failure domains.
    */
   Optional<String> covering(Promise promise, List<String> pods, Expectation model) {
     return written.stream()
@@ -33,7 +33,7 @@ record Guarantees(List<Guarantee> written) {
         .findFirst();
   }
 
-  /** Returns which guarantees no pods are made to fail for, as sentences. */
+  /** Describes each guarantee that the rehearsal cannot test. */
   List<String> untried(Expectation model) {
     List<String> untried = new ArrayList<>();
     for (Guarantee each : written) {
@@ -45,7 +45,7 @@ record Guarantees(List<Guarantee> written) {
     return untried;
   }
 
-  /** Returns a guarantee in words: {@code writes: 1 node failure}. */
+  /** Formats a guarantee, for example {@code writes: 1 node failure}. */
   static String text(Guarantee guarantee) {
     return guarantee.promise().word() + ": "
         + NumberFormat.counted(guarantee.failures(), guarantee.domain().word() + " failure");

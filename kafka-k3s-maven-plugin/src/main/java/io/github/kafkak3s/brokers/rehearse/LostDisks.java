@@ -11,10 +11,10 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * Disks that are lost while their pods are away: as many together as the model says is survived, of
- * brokers that have the same partition and of voters, and those that go with the failures of a
- * guarantee of durability. Never those of so many voters that empty ones could elect a leader. What
- * has come of it is known when everything has been read in the end.
+ * Plans and performs disk losses while pods are down. It destroys as many disks as the model
+ * tolerates, among the replicas of a partition and among the voters, plus the disks covered by each
+ * durability guarantee. It never empties enough voters to elect a leader. The outcome is known
+ * after the final read of all records.
  */
 final class LostDisks {
   private final RehearsalContext context;
@@ -26,13 +26,14 @@ final class LostDisks {
   private final List<Loss> losses = new ArrayList<>();
   private boolean isAnyReplaced;
 
-  /** Disks that were lost together, and how their pods came back. */
+  /** A set of pods that lost their disks together, with a note on how they restarted. */
   private record Loss(List<String> pods, String howBack) {}
 
   /**
-   * Makes one.
+   * Creates an instance with no planned losses.
    *
-   * @param isWanted whether any disk is to be lost: only where all is read afterwards
+   * @param isWanted whether to destroy disks at all; true only if all records are verified
+   * afterwards
    */
   LostDisks(RehearsalContext context, Expectation model, Guarantees guarantees, boolean isWanted) {
     this.context = context;
@@ -43,18 +44,18 @@ final class LostDisks {
   }
 
   /**
-   * Returns the sets of pods whose disks are lost together, once they are away together; the same
-   * ones each time.
+   * Returns the sets of pods that lose their disks once they are down together. The plan is
+   * computed once.
    */
   List<List<String>> sets() {
     if (planned.isEmpty() && isWanted) {
       guarantees.written().stream()
           .filter(each -> each.promise() == Promise.DURABILITY)
-          // Where each failure takes one pod, any so many pods are as good.
+          // If each failure affects only one pod, any set of that size will do.
           .filter(each -> taken(each).size() > each.failures())
           .forEach(each -> planned.add(taken(each)));
       context.recorder().replicas().values().stream().limit(1).forEach(each -> plan(each.all()));
-      // The active controller is killed in any case.
+      // Prefer the active controller, which is killed anyway.
       plan(model.voters().stream()
           .sorted(Comparator.comparing(each -> !each.equals(context.recorder().leader())))
           .toList());
@@ -62,7 +63,9 @@ final class LostDisks {
     return planned;
   }
 
-  /** Plans the loss of as many disks of some pods as is survived, unless it is planned already. */
+  /**
+   * Plans the loss of the tolerated number of disks among the given pods, unless already planned.
+   */
   private void plan(List<String> pods) {
     List<String> chosen = new ArrayList<>();
     for (String pod : pods) {
@@ -81,9 +84,9 @@ final class LostDisks {
   }
 
   /**
-   * Has pods back that are away, some of them with empty disks; does not wait until they serve.
+   * Restarts stopped pods, emptying the disks of a planned set first. Does not wait for readiness.
    *
-   * @return what keeps pods from starting, as sentences
+   * @return a message for each pod that cannot start
    */
   List<String> giveBack(Step step, List<PodHandle> away)
       throws LocalException, InterruptedException {
@@ -106,10 +109,10 @@ final class LostDisks {
   }
 
   /**
-   * Has pods back, some of them with empty disks.
+   * Empties the disks of the {@code lost} pods and restarts all stopped pods.
    *
-   * @return the pods whose format step refused, and that were started again with the permission
-   *     that kafka.yaml's {@code reformat} gives
+   * @return the pods whose format step refused and that were restarted as if listed under {@code
+   * reformat} in kafka.yaml
    */
   static List<String> giveBack(
       RehearsalContext context, Step step, List<PodHandle> away, List<String> lost)
@@ -137,7 +140,7 @@ final class LostDisks {
     return refused;
   }
 
-  /** Returns which format steps refuse, as sentences. */
+  /** Returns a message for each pod whose format step refused to format. */
   static List<String> refusals(RehearsalContext context, List<String> pods) {
     return pods.stream()
         .flatMap(pod -> context.supervisor().refusal(context.pod(pod)).stream()
@@ -145,7 +148,7 @@ final class LostDisks {
         .toList();
   }
 
-  /** Empties the disks of a pod that is replaced by a new one where they go with the pod. */
+  /** Empties a pod's disks during its replacement if its volumes are ephemeral. */
   void replace(PodHandle pod) throws LocalException {
     boolean isVolatile =
         pod.node().logDirectories().stream().anyMatch(directory -> !directory.isPersistent());
@@ -157,8 +160,8 @@ final class LostDisks {
   }
 
   /**
-   * Returns whether all that is acknowledged is there in the end by the model; empty where it
-   * cannot say.
+   * Predicts whether all acknowledged records survive the rehearsal; empty if the model has no
+   * result.
    */
   Optional<Boolean> expected() {
     Optional<Boolean> isKept = model.keepsWhatIsAcknowledged();
@@ -167,7 +170,10 @@ final class LostDisks {
         : model.holdsInRoll(Promise.DURABILITY, context.brokers().size());
   }
 
-  /** Returns what fails with the failures of a guarantee; none where it cannot be had back. */
+  /**
+   * Returns the pods affected by a guarantee's failures, or an empty list if the cluster could not
+   * recover from losing their disks.
+   */
   private List<String> taken(Guarantee guarantee) {
     List<String> pods = model
         .smallest(guarantee)
@@ -179,11 +185,11 @@ final class LostDisks {
   }
 
   /**
-   * Returns what is claimed of the disks that were lost, and of one more.
+   * Returns a prediction for each disk loss performed, and for the loss of one more disk.
    *
-   * @param holds whether nothing of what was acknowledged is missing
-   * @param figure how much of it is there
-   * @param isEndTried whether a later step has one disk more lost
+   * @param holds whether all acknowledged records were found
+   * @param figure a description of how many records were found
+   * @param isEndTried whether a later step tests the loss of one more disk
    */
   List<Prediction> claims(boolean holds, String figure, boolean isEndTried) {
     List<Prediction> claims = new ArrayList<>();
@@ -202,7 +208,7 @@ final class LostDisks {
               each.pods(),
               Optional.of(false),
               Optional.empty(),
-              "not tried: nothing else could be tried afterwards; the step disks does it")));
+              "not tried: it would prevent further tests; run the disks step to test it")));
     }
     return claims;
   }
@@ -223,7 +229,7 @@ final class LostDisks {
     return RehearsalContext.phrase(pods, " loses its disk", " lose their disks");
   }
 
-  /** Returns which guarantees of durability no disks were lost for, as sentences. */
+  /** Describes each durability guarantee that no disk loss has tested. */
   List<String> untried() {
     return guarantees.written().stream()
         .filter(each -> each.promise() == Promise.DURABILITY)
@@ -242,7 +248,7 @@ final class LostDisks {
   private String why(Guarantee guarantee) {
     Optional<MinimalFailure> smallest = model.smallest(guarantee);
     if (smallest.isPresent() && smallest.get().size() <= guarantee.failures()) {
-      return "according to the model it does not hold, so only the step disks tries it";
+      return "according to the model it does not hold, so only the disks step tests it";
     }
     if (smallest.isPresent() && taken(guarantee).isEmpty()) {
       return "with so many disks lost, the controllers could not form their quorum again";

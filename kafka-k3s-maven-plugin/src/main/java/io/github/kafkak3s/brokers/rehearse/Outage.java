@@ -12,12 +12,12 @@ import java.util.concurrent.CompletableFuture;
 import java.util.function.Function;
 
 /**
- * A time in which pods are down, and what clients could do in it. A promise holds as soon as every
- * partition has acknowledged something that was sent in that time (read: given something that was
- * asked for; control: as soon as a topic that was asked for is there).
+ * Tracks which client operations work while some pods are down. Writes hold once every partition
+ * has acknowledged a record sent during the outage. Reads hold once every partition has served a
+ * read started during the outage. Control holds once a topic has been created.
  */
 final class Outage {
-  /** What clients can do, in the order of the report. */
+  /** The promises that clients can observe, in report order. */
   static final List<Promise> PROMISES = List.of(Promise.WRITES, Promise.READS, Promise.CONTROL);
 
   private static final long PROBE = 60_000;
@@ -34,9 +34,9 @@ final class Outage {
   private long end;
 
   /**
-   * Begins: the pods have just gone.
+   * Starts tracking an outage. Call this right after the pods go down.
    *
-   * @param expected what the model expects of each promise
+   * @param expected the model's prediction for each promise
    */
   Outage(
       RehearsalContext context, List<String> away, Function<Promise, Optional<Boolean>> expected) {
@@ -52,7 +52,7 @@ final class Outage {
     return away;
   }
 
-  /** Looks at the clients once more. */
+  /** Updates the observations from the clients' latest progress. */
   void look() {
     end = context.now();
     wereAllBrokersDown |= context.brokers().stream().noneMatch(context.supervisor()::isReady);
@@ -69,15 +69,15 @@ final class Outage {
     }
   }
 
-  /** Returns how long it has been, in ms. */
+  /** Returns the duration of the outage so far, in ms. */
   long length() {
     return end - begin;
   }
 
   /**
-   * Returns whether it has been seen what there is to see.
+   * Returns whether every promise has either held or stayed broken for long enough, as predicted.
    *
-   * @param enough how long what should not go on is waited for, in ms
+   * @param enough how long to observe a promise that is predicted to break, in ms
    */
   boolean isSeen(long enough) {
     return seen().stream()
@@ -85,7 +85,7 @@ final class Outage {
             holds(promise) || length() >= enough && !expected.apply(promise).orElse(true));
   }
 
-  /** Waits until it has been seen, or for a time that is beyond doubt. */
+  /** Observes the outage until the result is conclusive or {@code most} ms have passed. */
   void watch(long enough, long most) throws TimeIsOver, LocalException, InterruptedException {
     do {
       context.tick();
@@ -93,7 +93,7 @@ final class Outage {
     } while (!isSeen(enough) && length() < most);
   }
 
-  /** Returns the promises that can be seen: control only where some broker is there to be asked. */
+  /** Returns the observable promises. Control cannot be tested while all brokers are down. */
   List<Promise> seen() {
     return wereAllBrokersDown && !holds(Promise.CONTROL)
         ? List.of(Promise.WRITES, Promise.READS)
@@ -105,7 +105,7 @@ final class Outage {
     return held.containsKey(promise);
   }
 
-  /** Says what was measured. */
+  /** Describes the measurement for a promise. */
   String figure(Promise promise) {
     Long at = held.get(promise);
     if (promise == Promise.CONTROL) {

@@ -4,14 +4,14 @@ import io.github.kafkak3s.brokers.local.LogText;
 import java.nio.file.Path;
 import java.util.List;
 
-/** What the end of a pod's log tells apart from errors: words of Kafka that have one meaning. */
+/** Recognizes known Kafka messages near the end of a pod's log and explains their cause. */
 final class PodLog {
   private static final int END = 1 << 19;
 
   private static final List<Known> ALL = List.of(
       new Known(
           "INCONSISTENT_CLUSTER_ID",
-          "its disk is formatted for a different cluster id than that of the nodes it talks to"
+          "its disk is formatted for a different cluster id than the nodes it connects to"
               + " (INCONSISTENT_CLUSTER_ID)"),
       new Known("matches the local node.id", "another node has its id (matches the local node.id)"),
       new Known(
@@ -29,7 +29,7 @@ final class PodLog {
 
   private PodLog() {}
 
-  /** Returns what a log is seen to say; nothing where it cannot be read. */
+  /** Returns an explanation for each known message in a log; empty if the log is unreadable. */
   static List<String> meanings(Path log) {
     String end = LogText.last(log, END);
     return ALL.stream()

@@ -5,16 +5,16 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * One thing that the model says of the cluster, and what the brokers did.
+ * A prediction of the availability model, together with the behaviour observed on real brokers.
  *
- * @param promise what it is about
- * @param event what happened: {@code a roll}, {@code kafka-1 and kafka-2 are killed}
- * @param away the pods that were away, in order; of a roll none
- * @param guarantee what kafka.yaml promises that covers this, {@code writes: 1 node failure}; empty
- *     where nothing does
- * @param model whether the promise holds by the model; empty where the model cannot say
- * @param observed whether it held on the brokers; empty where it could not be seen
- * @param figure what was measured, {@code first acknowledgement after 9.4 s}
+ * @param promise the promise under test
+ * @param event the failure or action, such as {@code kafka-1 and kafka-2 are killed}
+ * @param away the pods that were down, in order; empty for a rolling update
+ * @param guarantee the guarantee that covers the event, such as {@code writes: 1 node failure}, if
+ * any
+ * @param model whether the model predicts that the promise holds; empty if it has no result
+ * @param observed whether the promise held on the brokers; empty if it could not be observed
+ * @param figure the measurement, such as {@code first acknowledgement after 9.4 s}
  */
 public record Prediction(
     Promise promise,
@@ -24,17 +24,17 @@ public record Prediction(
     Optional<Boolean> model,
     Optional<Boolean> observed,
     String figure) {
-  /** Returns whether both model and brokers have said something. */
+  /** Returns whether both a prediction and an observation exist. */
   public boolean isCompared() {
     return model.isPresent() && observed.isPresent();
   }
 
-  /** Returns whether model and brokers disagree: an error in this product. */
+  /** Returns whether the observation contradicts the prediction, which is a bug in this plugin. */
   public boolean isDisagreement() {
     return isCompared() && !model.equals(observed);
   }
 
-  /** Returns whether the brokers broke what kafka.yaml promises. */
+  /** Returns whether the brokers violated a guarantee. */
   public boolean isBroken() {
     return guarantee.isPresent() && observed.isPresent() && !observed.get();
   }

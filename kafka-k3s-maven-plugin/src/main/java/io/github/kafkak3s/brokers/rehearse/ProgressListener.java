@@ -4,9 +4,9 @@ package io.github.kafkak3s.brokers.rehearse;
 @FunctionalInterface
 public interface ProgressListener {
   /**
-   * Something begins or has ended, in words: {@code roll: kafka-2 is stopped}.
+   * Receives a progress message, such as {@code roll: kafka-2 is stopped}.
    *
-   * @param isMilestone whether it is printed in batch mode too
+   * @param isMilestone whether the message is also printed in batch mode
    */
   void says(String line, boolean isMilestone);
 }

@@ -6,11 +6,11 @@ import java.util.Map;
 import java.util.TreeMap;
 
 /**
- * What clients have sent and got back, by partition. Safe for use by several threads. All times are
- * ms since the rehearsal began.
+ * Tracks the records that clients have sent, had acknowledged and read, by partition. This class is
+ * thread-safe. All times are in ms since the start of the rehearsal.
  */
 final class RecordLedger {
-  /** The width of a bucket of latencies, in ms. */
+  /** The width of a latency bucket, in ms. */
   static final int BUCKET = 250;
 
   private final Map<String, Account> ledger = new TreeMap<>();
@@ -19,7 +19,7 @@ final class RecordLedger {
   private Gap longest = Gap.NONE;
   private Gap total = Gap.NONE;
 
-  /** A time in which a partition acknowledged nothing that was waiting. */
+  /** An interval in which a partition had pending records but acknowledged none. */
   record Gap(String partition, long from, long to) {
     static final Gap NONE = new Gap("", 0, 0);
 
@@ -92,18 +92,21 @@ final class RecordLedger {
             one.failed() + other.failed()));
   }
 
-  /** A record was read by the reader that goes on. */
+  /** Records that the tailing consumer received a record. */
   synchronized void read(String partition, int number) {
     of(partition).read.set(number);
   }
 
-  /** The oldest record of a partition was asked for and came. */
+  /** Records a successful read of a partition's oldest record, requested at the given time. */
   synchronized void found(String partition, long askedAt) {
     Account account = of(partition);
     account.found = Math.max(account.found, askedAt);
   }
 
-  /** These records of a partition can be read in the end; ranges as {@code 0-17,19-20}. */
+  /**
+   * Stores the record numbers found in a full read of a partition, as ranges like {@code
+   * 0-17,19-20}.
+   */
   synchronized void verified(String partition, String ranges) {
     Account account = of(partition);
     account.isVerified = true;
@@ -116,31 +119,31 @@ final class RecordLedger {
     }
   }
 
-  /** Returns the partitions that have acknowledged nothing that was sent since. */
+  /** Returns the partitions with no acknowledged record sent since the given time. */
   synchronized List<String> unwritten(long since) {
     return ledger.keySet().stream()
         .filter(partition -> ledger.get(partition).written < since)
         .toList();
   }
 
-  /** Returns the partitions of which nothing came that was asked for since. */
+  /** Returns the partitions with no successful read since the given time. */
   synchronized List<String> unread(long since) {
     return ledger.keySet().stream()
         .filter(partition -> ledger.get(partition).found < since)
         .toList();
   }
 
-  /** Returns why the producer gave up the last record that it did; empty for none. */
+  /** Returns the producer's most recent send error, or an empty string if no send has failed. */
   synchronized String lastFailure() {
     return lastFailure;
   }
 
-  /** Returns how many partitions are written to. */
+  /** Returns the number of partitions that receive traffic. */
   synchronized int partitions() {
     return ledger.size();
   }
 
-  /** Returns the longest gap since the last call; of one that goes on all of it counts again. */
+  /** Returns the longest gap since the previous call. An ongoing gap is counted from its start. */
   synchronized Gap nextGap(long now) {
     Gap gap = longestGap(now);
     total = total.longer(gap);
@@ -156,7 +159,7 @@ final class RecordLedger {
     return gap;
   }
 
-  /** Returns the acknowledged records of a partition that cannot be read in the end. */
+  /** Returns the number of acknowledged records missing from the full read, by partition. */
   synchronized Map<String, Integer> lost() {
     Map<String, Integer> lost = new TreeMap<>();
     ledger.forEach((partition, account) -> {
@@ -187,7 +190,7 @@ final class RecordLedger {
     return new Rehearsal.Traffic(sent, acknowledged, failed, read, lost, gap.length(), gap.from());
   }
 
-  /** Returns the buckets, oldest first. */
+  /** Returns the latency buckets, oldest first. */
   synchronized List<Timeline.Latency> latencies() {
     return List.copyOf(buckets.values());
   }

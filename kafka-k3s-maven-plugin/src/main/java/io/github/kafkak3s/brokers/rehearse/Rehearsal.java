@@ -4,18 +4,18 @@ import io.github.kafkak3s.brokers.local.LocalChange;
 import java.util.List;
 
 /**
- * What the rehearsal of one cluster showed.
+ * The result of rehearsing one Kafka cluster.
  *
- * @param file the file of the first of its workloads
- * @param cluster namespace and name of that workload, {@code kafka/kafka}
- * @param release the Kafka release that ran, {@code 4.3.1}
- * @param pods the pods
- * @param steps the steps in their order
- * @param claims what model and brokers say of each promise, in the order of the rehearsal
- * @param traffic what the clients saw
- * @param timeline what was seen over time
- * @param replacements all that was not as the bundle says
- * @param leftOut what of the bundle was not tried, as sentences
+ * @param file the manifest file of the cluster's first workload
+ * @param cluster the namespace and name of that workload, such as {@code kafka/kafka}
+ * @param release the Kafka release that ran, such as {@code 4.3.1}
+ * @param pods the pods that ran
+ * @param steps the step results, in execution order
+ * @param claims the predictions and observations, in execution order
+ * @param traffic the client statistics
+ * @param timeline the recorded state changes and events
+ * @param replacements the differences between the bundle and the local cluster
+ * @param leftOut descriptions of the parts of the bundle that were not tested
  */
 public record Rehearsal(
     String file,
@@ -29,26 +29,26 @@ public record Rehearsal(
     List<LocalChange> replacements,
     List<String> leftOut) {
   /**
-   * A pod.
+   * A pod that took part in the rehearsal.
    *
-   * @param name its name
-   * @param id its node id
-   * @param roles its roles, {@code broker}, {@code controller}
-   * @param workload what makes it, {@code StatefulSet/kafka}
+   * @param name the pod name
+   * @param id the Kafka node ID
+   * @param roles the KRaft roles: {@code broker}, {@code controller} or both
+   * @param workload the workload that owns the pod, such as {@code StatefulSet/kafka}
    */
   public record Actor(String name, int id, List<String> roles, String workload) {}
 
   /**
-   * What the clients saw.
+   * Producer and consumer statistics for a rehearsal.
    *
-   * @param sent records that were sent with acks=all
-   * @param acknowledged those that were acknowledged
-   * @param failed those that the producer gave up
-   * @param read distinct records that the reader got
-   * @param lost records that were acknowledged and could not be read in the end
-   * @param longestGap the longest time in which a partition acknowledged nothing that was waiting,
-   *     in ms
-   * @param longestGapAt when that began
+   * @param sent the number of records sent with acks=all
+   * @param acknowledged the number of acknowledged records
+   * @param failed the number of records that the producer failed to send
+   * @param read the number of distinct records consumed
+   * @param lost the number of acknowledged records missing from the final read
+   * @param longestGap the longest time that a partition with pending records acknowledged none, in
+   * ms
+   * @param longestGapAt the start time of that gap
    */
   public record Traffic(
       long sent,
@@ -59,19 +59,21 @@ public record Rehearsal(
       long longestGap,
       long longestGapAt) {}
 
-  /** The overall result. */
+  /** The overall result of a rehearsal. */
   public enum Verdict {
-    /** Every step passed, every guarantee held, model and brokers agree. */
+    /** Every step passed, every guarantee held, and all observations matched the model. */
     HOLDS,
     /** A step failed or a guarantee was broken. */
     BROKEN,
-    /** Nothing was broken, but model and brokers disagree. */
+    /** Nothing failed, but an observation contradicted the model. */
     DISAGREES,
-    /** Nothing failed until the timeout expired. */
+    /** The timeout expired before the rehearsal finished, with no failure up to that point. */
     UNFINISHED
   }
 
-  /** Returns the verdict: a failure outweighs a disagreement, and both outweigh a timeout. */
+  /**
+   * Returns the verdict. A failure takes precedence over a disagreement, and both over a timeout.
+   */
   public Verdict verdict() {
     boolean isBroken = steps.stream().anyMatch(step -> step.outcome() == StepResult.Outcome.FAILED)
         || claims.stream().anyMatch(Prediction::isBroken);
@@ -86,7 +88,7 @@ public record Rehearsal(
         : Verdict.HOLDS;
   }
 
-  /** Returns how long it took, in ms. */
+  /** Returns the duration of the rehearsal, in ms. */
   public long duration() {
     return steps.stream().mapToLong(StepResult::to).max().orElse(0);
   }

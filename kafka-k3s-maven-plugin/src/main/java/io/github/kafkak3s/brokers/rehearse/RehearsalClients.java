@@ -4,9 +4,12 @@ import io.github.kafkak3s.brokers.local.LocalException;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 
-/** The clients of the rehearsal; {@code local.child.ClientRequests} knows the verbs. */
+/**
+ * Sends requests to the rehearsal's Kafka clients. {@code local.child.ClientRequests} defines the
+ * verbs.
+ */
 interface RehearsalClients {
-  /** A failed request: class and message of the exception. */
+  /** Signals a failed request. The message contains the original exception's class and message. */
   final class Refused extends Exception {
     private static final long serialVersionUID = 1;
 
@@ -16,16 +19,16 @@ interface RehearsalClients {
   }
 
   /**
-   * Sends a request. The answer has rows of fields; it fails with {@link Refused}.
+   * Sends a request. The future completes with rows of fields, or fails with {@link Refused}.
    *
-   * @param timeout how long the client tries, in ms
+   * @param timeout how long the client keeps retrying, in ms
    */
   CompletableFuture<List<List<String>>> ask(long timeout, String verb, List<String> arguments);
 
   /**
    * Checks that the client process is running.
    *
-   * @throws LocalException where they have ended
+   * @throws LocalException if the process has exited
    */
   default void check() throws LocalException {}
 }

@@ -2,13 +2,13 @@ package io.github.kafkak3s.brokers.rehearse;
 
 import java.util.concurrent.TimeUnit;
 
-/** The time of a rehearsal, in ms since it began. */
+/** A clock that measures milliseconds since the start of a rehearsal. */
 interface RehearsalClock {
   long now();
 
   void sleep(long ms) throws InterruptedException;
 
-  /** Returns the clock of the machine. */
+  /** Returns a clock based on {@link System#nanoTime}, starting now. */
   static RehearsalClock system() {
     long begin = System.nanoTime();
     return new RehearsalClock() {

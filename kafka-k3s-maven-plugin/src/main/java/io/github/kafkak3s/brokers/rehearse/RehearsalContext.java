@@ -18,14 +18,14 @@ import java.util.function.BooleanSupplier;
 import java.util.stream.Collectors;
 
 /**
- * The cluster under test, and the results of the rehearsal so far.
+ * The cluster under test and the results of the rehearsal so far.
  *
- * @param limit when the rehearsal's time is over, in ms since it began
- * @param claims the predictions that were compared
- * @param replacements the differences from the manifests that the rehearsal adds
- * @param leftOut what was not tried, as sentences
- * @param refusedClients the clients that the brokers must refuse
- * @param topics the topics that are written to, by name
+ * @param limit the rehearsal's deadline, in ms since its start
+ * @param claims the predictions recorded so far
+ * @param replacements the differences from the manifests that the rehearsal itself introduces
+ * @param leftOut descriptions of the features that were not tested
+ * @param refusedClients the clients that the brokers must reject
+ * @param topics the topics that receive traffic, by name
  */
 record RehearsalContext(
     KafkaCluster cluster,
@@ -47,9 +47,7 @@ record RehearsalContext(
 
   private static final long TICK = 100;
 
-  /**
-   * A topic that is written to: its partitions, and how many in sync writes wait for by the model.
-   */
+  /** A topic that receives traffic. {@code minIsr} is the value that the model assumes. */
   record Topic(int partitions, int replicas, int minIsr) {}
 
   RehearsalContext(
@@ -102,26 +100,26 @@ record RehearsalContext(
     progress.says(step.word() + ": " + text, false);
   }
 
-  /** Reports an action, and marks it in the timeline. */
+  /** Reports an action and marks it in the timeline. */
   void does(Step step, String text) {
     recorder.mark(text, clock.now());
     says(step, text);
   }
 
-  /** Notes a difference from the manifests; see {@link LocalChange}. */
+  /** Records a difference from the manifests; see {@link LocalChange}. */
   void replaces(List<String> pods, String what, String from, String to, String why) {
     replacements.add(new LocalChange(pods, what, from, to, why));
   }
 
   /**
-   * Sends a request to the clients and waits for the answer, while the pods are supervised.
+   * Sends a request to the clients and waits for the response, supervising the pods meanwhile.
    *
-   * @throws RehearsalClients.Refused where it failed or was not answered in time
+   * @throws RehearsalClients.Refused if the request failed or timed out
    */
   List<List<String>> ask(long timeout, String verb, String... arguments)
       throws RehearsalClients.Refused, TimeIsOver, LocalException, InterruptedException {
     CompletableFuture<List<List<String>>> answer = send(timeout, verb, arguments);
-    // The client applies the timeout itself; a busy machine gets more.
+    // The client enforces the timeout itself. Wait longer in case the machine is busy.
     await(2 * timeout + 5_000, answer::isDone);
     return answer(answer);
   }
@@ -130,7 +128,7 @@ record RehearsalContext(
     return client.ask(timeout, verb, List.of(arguments));
   }
 
-  /** Returns an answer, if it is there. */
+  /** Returns the response of a completed request, or throws if it failed or is still pending. */
   static List<List<String>> answer(CompletableFuture<List<List<String>>> answer)
       throws RehearsalClients.Refused, InterruptedException {
     if (!answer.isDone()) {
@@ -146,10 +144,10 @@ record RehearsalContext(
   }
 
   /**
-   * Waits for a condition, while the pods are supervised.
+   * Waits for a condition, supervising the pods meanwhile.
    *
-   * @param bound how long, in ms
-   * @return whether the condition holds
+   * @param bound the maximum wait, in ms
+   * @return whether the condition became true
    */
   boolean await(long bound, BooleanSupplier done)
       throws TimeIsOver, LocalException, InterruptedException {
@@ -163,7 +161,7 @@ record RehearsalContext(
     return false;
   }
 
-  /** Waits a moment and supervises the pods. */
+  /** Sleeps briefly, restarts failed pods and checks the rehearsal's deadline. */
   void tick() throws TimeIsOver, LocalException, InterruptedException {
     clock.sleep(TICK);
     client.check();
@@ -202,7 +200,7 @@ record RehearsalContext(
     return MinimalFailure.phrase(names);
   }
 
-  /** Returns names as a phrase, and after it the words for one or for several. */
+  /** Joins names into a phrase and appends the singular or plural suffix. */
   static String phrase(List<String> names, String ofOne, String ofSeveral) {
     return phrase(names) + (names.size() == 1 ? ofOne : ofSeveral);
   }

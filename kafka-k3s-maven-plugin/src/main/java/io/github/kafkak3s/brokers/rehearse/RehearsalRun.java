@@ -47,10 +47,10 @@ public final class RehearsalRun {
   }
 
   /**
-   * Runs a rehearsal; the pods are down before and left as they are afterwards.
+   * Runs a rehearsal. The pods must be down at the start, and are not stopped afterwards.
    *
-   * @throws LocalException where it could not be carried out at all; what fails on the brokers is
-   *     in the result
+   * @throws LocalException if the rehearsal could not run at all; broker failures are reported in
+   * the result instead
    */
   public static Rehearsal run(
       ManifestModel bundle,
@@ -186,7 +186,7 @@ public final class RehearsalRun {
         : Optional.of("not tried, because " + context.lacking());
   }
 
-  /** Returns the result. */
+  /** Builds the result of the rehearsal. */
   Rehearsal rehearsal(List<LocalChange> replacements, List<String> leftOut) {
     KafkaCluster cluster = context.cluster();
     List<LocalChange> allReplacements = new ArrayList<>(replacements);

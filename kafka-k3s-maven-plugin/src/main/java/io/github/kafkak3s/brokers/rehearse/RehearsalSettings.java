@@ -5,18 +5,18 @@ import java.util.EnumSet;
 import java.util.Set;
 
 /**
- * What is rehearsed.
+ * The steps and timeout of a rehearsal.
  *
- * @param steps the steps; {@link Step#FORM} is always among them, and {@link Step#TOPICS} with any
- *     other one, for all of these need something that is written to
- * @param limit the longest time that the rehearsal may take; what is not done by then fails
+ * @param steps the steps to run; {@link Step#FORM} is always added, and {@link Step#TOPICS} is
+ * added with any other step because those steps need traffic
+ * @param limit the maximum duration; the rehearsal fails if it does not finish in time
  */
 public record RehearsalSettings(Set<Step> steps, Duration limit) {
-  /** The default steps of a rehearsal: all but the loss of disks. */
+  /** The default steps: all except {@link Step#DISKS}. */
   public static final Set<Step> DEFAULT_STEPS =
       Set.copyOf(EnumSet.complementOf(EnumSet.of(Step.DISKS)));
 
-  /** Keeps an unmodifiable copy, with the steps that the others need. */
+  /** Copies the steps and adds their prerequisites. */
   public RehearsalSettings {
     EnumSet<Step> all = EnumSet.of(Step.FORM);
     all.addAll(steps);

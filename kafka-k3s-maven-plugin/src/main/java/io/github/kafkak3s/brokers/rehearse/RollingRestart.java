@@ -16,8 +16,8 @@ import java.util.Optional;
 import java.util.stream.Stream;
 
 /**
- * Replaces every pod as a StatefulSet's rolling update does: from the highest ordinal down, one
- * after the other, all workloads in parallel. PodDisruptionBudgets do not apply to updates.
+ * Replaces every pod like a StatefulSet rolling update: one at a time from the highest ordinal
+ * down, with all workloads in parallel. PodDisruptionBudgets do not apply to updates.
  */
 final class RollingRestart implements StepActions {
   private static final long ENOUGH = 2_500;
@@ -41,7 +41,7 @@ final class RollingRestart implements StepActions {
     DONE
   }
 
-  /** The pods of a workload that are still to be replaced. */
+  /** The progress of one workload's rolling update. */
   private static final class Lane {
     private final List<PodHandle> left;
     private final int atOnce;
@@ -60,7 +60,7 @@ final class RollingRestart implements StepActions {
     }
   }
 
-  /** The replacement of one pod. */
+  /** The progress of one pod's replacement. */
   private static final class Turn {
     private final PodHandle pod;
     private Phase phase = Phase.ENDING;
@@ -157,7 +157,7 @@ final class RollingRestart implements StepActions {
             "readinessProbe.periodSeconds",
             Integer.toString(probe.number("periodSeconds")),
             "less than 1",
-            "the drill notices at once that a pod is ready"));
+            "the rehearsal notices at once that a pod is ready"));
   }
 
   private static long millis(String seconds, int otherwise) {

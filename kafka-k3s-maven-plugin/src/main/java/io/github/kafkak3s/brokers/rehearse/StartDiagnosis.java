@@ -14,7 +14,7 @@ import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.stream.Collectors;
 
-/** Describes why a cluster has not formed, as sentences; none if it has. */
+/** Explains why a cluster failed to form. */
 final class StartDiagnosis {
   private final RehearsalContext context;
   private final Census census;
@@ -25,7 +25,10 @@ final class StartDiagnosis {
     this.census = census;
   }
 
-  /** Returns the sentences: ids, voters, the quorum, brokers and their addresses, then pods. */
+  /**
+   * Returns the problems with node IDs, voters, the quorum, brokers and pods, in that order. Empty
+   * if the cluster formed.
+   */
   List<String> sentences() {
     seeIds();
     seeVoters();

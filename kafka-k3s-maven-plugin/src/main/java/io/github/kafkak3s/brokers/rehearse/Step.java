@@ -2,26 +2,28 @@ package io.github.kafkak3s.brokers.rehearse;
 
 import java.util.Locale;
 
-/** A step of the rehearsal; the order is that of a rehearsal. */
+/** The steps of a rehearsal, in execution order. */
 public enum Step {
-  /** Every pod is formatted and started; the quorum forms and every broker serves. */
+  /**
+   * Formats and starts every pod, then waits for the quorum to form and the brokers to be ready.
+   */
   FORM,
-  /** A topic of each replication setting is created, and Kafka's own topics by their first use. */
+  /** Creates a topic for each replication setting, and triggers creation of the internal topics. */
   TOPICS,
-  /** Every pod is replaced, in the order and with the limits of its workload. */
+  /** Performs a rolling update of every workload, following its update strategy. */
   ROLL,
   /**
-   * Every broker is killed and comes back, the active controller among them; some lose their disks.
+   * Kills and restarts every broker and the active controller. Some of them also lose their disks.
    */
   KILL,
-  /** As many pods fail as each guarantee allows, and one more. */
+  /** Kills as many pods as each guarantee tolerates, and then one more. */
   LIMITS,
-  /** Every record that was acknowledged is read. */
+  /** Reads back every acknowledged record. */
   VERIFY,
-  /** More disks are lost than the model says is survived; the cluster may be lost with them. */
+  /** Destroys more disks than the model tolerates, which may destroy the cluster. */
   DISKS;
 
-  /** Returns its name in parameters and reports. */
+  /** Returns the step name used in parameters and reports. */
   public String word() {
     return name().toLowerCase(Locale.ROOT);
   }

@@ -3,15 +3,15 @@ package io.github.kafkak3s.brokers.rehearse;
 import io.github.kafkak3s.brokers.local.LocalException;
 import java.util.List;
 
-/** The actions of one step. */
+/** The implementation of a rehearsal step. */
 @FunctionalInterface
 interface StepActions {
   /**
    * The result of a step.
    *
-   * @param hasPassed whether everything that must work did
-   * @param summary one sentence with the figures that matter
-   * @param details further sentences
+   * @param hasPassed whether all checks passed
+   * @param summary a one-sentence summary with the key measurements
+   * @param details additional messages
    */
   record Result(boolean hasPassed, String summary, List<String> details) {}
 

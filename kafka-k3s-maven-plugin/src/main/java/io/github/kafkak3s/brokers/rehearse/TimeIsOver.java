@@ -1,6 +1,6 @@
 package io.github.kafkak3s.brokers.rehearse;
 
-/** The timeout of the rehearsal has expired. */
+/** Thrown when the rehearsal's timeout expires. */
 final class TimeIsOver extends Exception {
   private static final long serialVersionUID = 1;
 }

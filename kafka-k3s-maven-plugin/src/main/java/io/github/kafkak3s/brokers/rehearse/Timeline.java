@@ -3,14 +3,15 @@ package io.github.kafkak3s.brokers.rehearse;
 import java.util.List;
 
 /**
- * What was seen over time. All times are milliseconds since the rehearsal began.
+ * The state changes and events recorded during a rehearsal. All times are in milliseconds since its
+ * start.
  *
- * @param spans what each pod was in, in order of pods and times; without gaps
- * @param leaders which pod led the quorum; a new entry for each change
- * @param partitions leader and in-sync replicas of each partition of the rehearsal's topics; a new
- *     entry for each change
- * @param latencies acknowledgements by the time at which they came, in buckets of one width
- * @param marks what the rehearsal did, in order
+ * @param spans the states of each pod, contiguous and sorted by pod and time
+ * @param leaders the quorum leader, with an entry for each change
+ * @param partitions the leader and in-sync replicas of the test partitions, with an entry for each
+ * change
+ * @param latencies acknowledgements, grouped into fixed-width buckets by arrival time
+ * @param marks the rehearsal's actions, in order
  */
 public record Timeline(
     List<Span> spans,
@@ -18,25 +19,28 @@ public record Timeline(
     List<Partition> partitions,
     List<Latency> latencies,
     List<Mark> marks) {
-  /** What a pod was in: {@code ready}, {@code starting}, {@code stopping}, {@code down}. */
+  /**
+   * An interval in which a pod was {@code ready}, {@code starting}, {@code stopping} or {@code
+   * down}.
+   */
   public record Span(String pod, long from, long to, String state) {}
 
-  /** The pod that leads the quorum from a time on; empty for none. */
+  /** A change of quorum leader. The pod name is empty if the quorum has no leader. */
   public record Leader(long at, String pod) {}
 
-  /** Leader and in-sync replicas of a partition {@code topic-0} from a time on, as pods. */
+  /** A change of a partition's leader or in-sync replicas, given as pod names. */
   public record Partition(long at, String partition, String leader, List<String> inSync) {}
 
   /**
-   * Acknowledgements in a bucket.
+   * Acknowledgement statistics for one time bucket.
    *
-   * @param at the start of the bucket
-   * @param count how many came
-   * @param worst the longest time from the sending to the acknowledgement of one of them, in ms
-   * @param failed how many records the producer gave up
+   * @param at the start time of the bucket
+   * @param count the number of acknowledgements
+   * @param worst the highest latency from send to acknowledgement, in ms
+   * @param failed the number of records that the producer failed to send
    */
   public record Latency(long at, int count, long worst, int failed) {}
 
-  /** Something that the rehearsal did. */
+  /** An action performed by the rehearsal, such as killing a pod. */
   public record Mark(long at, String text) {}
 }

@@ -12,7 +12,7 @@ import java.util.Map;
 import java.util.TreeMap;
 import java.util.function.IntFunction;
 
-/** Records the timeline. Safe for use by several threads. */
+/** Records the timeline of a rehearsal. This class is thread-safe. */
 final class TimelineRecorder {
   private final IntFunction<String> names;
   private final Map<String, List<Span>> spans = new LinkedHashMap<>();
@@ -23,7 +23,7 @@ final class TimelineRecorder {
   private final Map<String, Replicas> replicas = new TreeMap<>();
   private long followedAt = Long.MIN_VALUE;
 
-  /** The replicas of a partition, as pods; the leader is empty if there is none. */
+  /** The replicas of a partition, as pod names. The leader is empty if the partition is offline. */
   record Replicas(String leader, List<String> all, List<String> inSync) {
     boolean isWhole() {
       return !leader.isEmpty() && inSync.size() == all.size();
@@ -31,17 +31,17 @@ final class TimelineRecorder {
   }
 
   /**
-   * Makes one.
+   * Creates an empty recorder.
    *
-   * @param pods the pods in order
-   * @param names the pod of an id; empty for an id that no pod has
+   * @param pods the pod names, in display order
+   * @param names maps a Kafka node ID to its pod name
    */
   TimelineRecorder(List<String> pods, IntFunction<String> names) {
     this.names = names;
     pods.forEach(pod -> spans.put(pod, new ArrayList<>()));
   }
 
-  /** Returns the pod of an id, or the id in words. */
+  /** Returns the pod name for a Kafka node ID, or a label with the ID if no pod has it. */
   String name(int id) {
     return names.apply(id);
   }
@@ -62,12 +62,12 @@ final class TimelineRecorder {
     }
   }
 
-  /** Records the quorum's leader; -1 for none. */
+  /** Records the quorum leader's ID, or -1 if the quorum has no leader. */
   synchronized void leads(int id, long at) {
     leaders.add(new Leader(at, id < 0 ? "" : names.apply(id)));
   }
 
-  /** Returns the pod that leads the quorum, as far as it is known; empty for none. */
+  /** Returns the pod name of the last known quorum leader, or an empty string. */
   synchronized String leader() {
     return leaders.isEmpty() ? "" : leaders.get(leaders.size() - 1).pod();
   }
@@ -77,12 +77,14 @@ final class TimelineRecorder {
     followedAt = Math.max(followedAt, at);
   }
 
-  /** Returns whether every voter has caught up with the leader since then. */
+  /** Returns whether all voters have caught up with the leader since the given time. */
   synchronized boolean isFollowedSince(long since) {
     return followedAt >= since;
   }
 
-  /** Records leader, replicas and in-sync replicas of a partition, as lists of ids. */
+  /**
+   * Records a partition's leader, replicas and in-sync replicas. The lists are comma-separated IDs.
+   */
   synchronized void partition(String partition, int leader, String all, String inSync, long at) {
     Replicas seen = new Replicas(leader < 0 ? "" : names.apply(leader), pods(all), pods(inSync));
     replicas.put(partition, seen);
@@ -97,17 +99,17 @@ final class TimelineRecorder {
             .toList();
   }
 
-  /** Returns the partitions as they were seen last. */
+  /** Returns the last known replica state of each partition. */
   synchronized Map<String, Replicas> replicas() {
     return new TreeMap<>(replicas);
   }
 
-  /** Records a problem of the clients themselves. */
+  /** Records an error in the test clients themselves. */
   synchronized void problem(String text) {
     problems.add(text);
   }
 
-  /** Returns the problems of the clients since the last call. */
+  /** Returns and clears the client errors recorded since the previous call. */
   synchronized List<String> nextProblems() {
     List<String> next = List.copyOf(problems);
     problems.clear();

@@ -14,18 +14,19 @@ import java.util.concurrent.CompletableFuture;
 import java.util.stream.Stream;
 
 /**
- * Makes a topic by the cluster's own defaults and one of each other replication setting, compares
- * them with the files and the model, begins to write and to read, and uses Kafka's own topics.
+ * The rehearsal step that creates one topic with the cluster defaults and one for each other
+ * replication setting. It compares them with the config and the model, starts the test traffic, and
+ * exercises the internal topics.
  */
 final class TopicSetup implements StepActions {
   private static final String TOPIC = "drill";
   private static final String MIN_ISR = "min.insync.replicas";
   private static final String FACTOR = "default.replication.factor";
 
-  /** The timeout of what the configuration makes impossible, in ms. */
+  /** The timeout for operations that the configuration makes impossible, in ms. */
   private static final long TIMEOUT = 15_000;
 
-  /** The timeout of what must work, in ms: a machine may be busy. */
+  /** The timeout for operations that should succeed, in ms. It allows for a busy machine. */
   private static final long LONG_TIMEOUT = 45_000;
 
   private final RehearsalContext context;
@@ -33,10 +34,10 @@ final class TopicSetup implements StepActions {
   private int made;
 
   /**
-   * A topic as it was made.
+   * The actual settings of a created topic.
    *
-   * @param minIsr how many in sync an acknowledgement waits for; at most the factor
-   * @param source what that comes from, in Kafka's words
+   * @param minIsr the effective {@code min.insync.replicas}, capped at the replication factor
+   * @param source the config source that Kafka reports for that value
    */
   private record Made(int partitions, int replicas, int minIsr, String source) {
     static Made of(List<String> row) {
@@ -62,7 +63,7 @@ final class TopicSetup implements StepActions {
     Optional<List<Topics>> settings = Topics.of(context.cluster(), Optional.empty());
     makeDefault(settings);
     for (Topics each : settings.orElse(List.of())) {
-      // A topic that fails with the defaults fails again.
+      // Do not retry the default settings if they have already failed.
       boolean isTried = context.topics().isEmpty() && each.name().equals(Topics.DEFAULT);
       if (!isTried && !isMade(each)) {
         makeLike(each);
@@ -91,7 +92,7 @@ final class TopicSetup implements StepActions {
     return context.topics().values().stream().mapToInt(Topic::partitions).sum();
   }
 
-  /** Each broker leads one partition. */
+  /** Returns the partition count that makes each broker lead one partition. */
   private String spread() {
     return Integer.toString(context.brokers().size());
   }
@@ -150,7 +151,9 @@ final class TopicSetup implements StepActions {
         : "from Kafka 4.1 on, the controllers' " + MIN_ISR + " at the first start applies";
   }
 
-  /** Returns what the files have: those of the brokers, or else those of the controllers. */
+  /**
+   * Returns a property's explicit value from the brokers' config, or else from the controllers'.
+   */
   private Optional<Long> declared(String option) {
     return Stream.concat(
             context.cluster().brokers().stream(), context.cluster().controllers().stream())
@@ -166,7 +169,7 @@ final class TopicSetup implements StepActions {
   }
 
   /**
-   * Creates a topic in place of others with its replication setting, to which no client can write.
+   * Creates a test topic with the same replication settings as topics that clients cannot write to.
    */
   private void makeLike(Topics setting) throws TimeIsOver, LocalException, InterruptedException {
     String name = TOPIC + "-" + setting.name().replaceAll("[^a-z]+", "-").replaceAll("^-|-$", "");
@@ -204,7 +207,7 @@ final class TopicSetup implements StepActions {
             figure));
   }
 
-  /** Uses one of Kafka's own topics, which the first use makes. */
+  /** A request that exercises an internal topic, which Kafka creates on first use. */
   private final class Use {
     private final String words;
     private final String option;
@@ -282,12 +285,12 @@ final class TopicSetup implements StepActions {
     if (!goesOn) {
       List<String> unwritten = context.ledger().unwritten(begin);
       List<String> unread = context.ledger().unread(begin);
-      details.add("with every pod there, in %s these partitions acknowledged nothing: %s;"
+      details.add("with all pods running, in %s these partitions acknowledged nothing: %s;"
               .formatted(seconds(context.now() - begin), names(unwritten))
           + " these could not be read: " + names(unread)
           + (context.ledger().lastFailure().isEmpty()
               ? ""
-              : "; the producer says: " + context.ledger().lastFailure()));
+              : "; the producer reports: " + context.ledger().lastFailure()));
     }
   }
 

@@ -12,7 +12,7 @@ import java.util.Optional;
 /**
  * Stops the producer, reads every partition and counts the acknowledged records that are missing.
  *
- * @param isEndTried whether more disks are lost afterwards than is survived
+ * @param isEndTried whether a later step destroys more disks than the cluster tolerates
  */
 record Verification(RehearsalContext context, LostDisks disks, boolean isEndTried)
     implements StepActions {
@@ -35,7 +35,7 @@ record Verification(RehearsalContext context, LostDisks disks, boolean isEndTrie
         .claims()
         .add(new Prediction(
             Promise.DURABILITY,
-            "the whole drill",
+            "the whole rehearsal",
             List.of(),
             Optional.of(Guarantees.NOTHING_LOST),
             disks.expected(),
@@ -46,10 +46,10 @@ record Verification(RehearsalContext context, LostDisks disks, boolean isEndTrie
   }
 
   /**
-   * Stops the producer, reads every partition and records what it contains.
+   * Stops the producer, reads every partition and stores the records found in the ledger.
    *
-   * @param details gets the partitions that cannot be read
-   * @return whether the records could be asked for
+   * @param details receives a message for each problem, such as an unreadable partition
+   * @return whether the client requests succeeded
    */
   static boolean readAll(RehearsalContext context, List<String> details)
       throws TimeIsOver, LocalException, InterruptedException {

@@ -1,5 +1,5 @@
 /**
- * The rehearsal: real brokers of a bundle are driven through a roll and failures while clients
- * write and read, and what is seen is held against the proofs.
+ * Rehearsals: real brokers from a bundle go through a rolling update and failures while clients
+ * produce and consume. The observations are compared with the availability model.
  */
 package io.github.kafkak3s.brokers.rehearse;

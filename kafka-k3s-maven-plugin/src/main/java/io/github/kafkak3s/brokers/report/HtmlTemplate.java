@@ -9,8 +9,8 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /**
- * Fills a page: {@code {{name}}} is a value, escaped and cut; {@code {{#name}}…{{/name}}} is
- * repeated for each map of a list, whose values come before those outside.
+ * A minimal HTML template engine. {@code {{name}}} inserts an escaped, length-limited value. {@code
+ * {{#name}}…{{/name}}} repeats for each map in a list, and the map's values override outer values.
  */
 final class HtmlTemplate {
   private static final int MAX_TEXT = 2_000;

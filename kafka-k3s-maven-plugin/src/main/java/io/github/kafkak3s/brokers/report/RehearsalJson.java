@@ -16,18 +16,18 @@ import java.util.Map;
 import java.util.function.Function;
 
 /**
- * All that a rehearsal showed, as JSON; its schema is docs/rehearsal-report.schema.json. Times are
- * whole milliseconds since the rehearsal began.
+ * Writes a rehearsal result as JSON, following docs/rehearsal-report.schema.json. Times are whole
+ * milliseconds since the start of the rehearsal.
  */
 public final class RehearsalJson {
-  /** The name of the file. */
+  /** The file name of the JSON report. */
   public static final String FILE_NAME = "rehearsal.json";
 
   private static final String VERSION = "kafka-k3s/rehearsal/v1";
 
   private RehearsalJson() {}
 
-  /** Returns the text of the file. */
+  /** Returns the JSON report for a rehearsal. */
   public static String write(Rehearsal rehearsal) {
     String json = JsonWriter.write(Json.object(
         "apiVersion", VERSION,
@@ -139,7 +139,7 @@ public final class RehearsalJson {
         "why", replacement.why());
   }
 
-  /** The name of a pod, or null for none. */
+  /** Returns the pod name, or null if it is empty. */
   private static String named(String pod) {
     return pod.isEmpty() ? null : pod;
   }

@@ -17,16 +17,16 @@ import java.util.Map;
 import java.util.stream.Stream;
 
 /**
- * A rehearsal as one HTML page, {@code rehearsal.html} of the resources filled with its values. It
- * needs no network, no script and no other file.
+ * Renders a rehearsal result as a self-contained HTML page from the {@code rehearsal.html}
+ * template. The page needs no network access, scripts or other files.
  */
 public final class RehearsalPage {
-  /** The name of the file, and of the template. */
+  /** The file name of both the HTML report and its template. */
   public static final String FILE_NAME = "rehearsal.html";
 
   private RehearsalPage() {}
 
-  /** Returns the text of the file. */
+  /** Returns the HTML report for a rehearsal. */
   public static String write(Rehearsal rehearsal) {
     Map<String, Object> values = new HashMap<>();
     values.put("cluster", rehearsal.cluster());

@@ -13,8 +13,8 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * A rehearsal on a console: what it comes to, what model and brokers say of each promise, the steps
- * and what the clients saw. No line holds a control character.
+ * Formats a rehearsal result for the console: the verdict, predictions and observations, steps and
+ * client statistics. Control characters are escaped.
  */
 public final class RehearsalTable {
   private static final int MAX_EVENT_WIDTH = 44;
@@ -27,10 +27,10 @@ public final class RehearsalTable {
   private final List<Line> lines = new ArrayList<>();
 
   /**
-   * One line.
+   * A line of console output.
    *
-   * @param isError whether it tells of something that must not be
-   * @param text its text
+   * @param isError whether this line reports a failure
+   * @param text the text of the line
    */
   public record Line(boolean isError, String text) {}
 
@@ -40,10 +40,10 @@ public final class RehearsalTable {
   }
 
   /**
-   * Returns the lines of a rehearsal.
+   * Returns the console output for a rehearsal.
    *
-   * @param page how the report with all of it is named,
-   *     {@code target/kafka-k3s/rehearsal/rehearsal.html}
+   * @param page the path of the full report, such as {@code
+   * target/kafka-k3s/rehearsal/rehearsal.html}
    */
   public static List<Line> lines(Rehearsal rehearsal, String page) {
     RehearsalTable table = new RehearsalTable(rehearsal, page);
@@ -183,7 +183,7 @@ public final class RehearsalTable {
     lines.add(new Line(isError, Texts.visible(text).stripTrailing()));
   }
 
-  /** Adds a text after a start; what is too wide goes on below the text's own beginning. */
+  /** Adds a prefixed text, wrapping long lines with a hanging indent. */
   private void wrap(boolean isError, String start, String text) {
     int indent = Math.min(start.length(), ForeignText.MAX_WIDTH / 2);
     ForeignText.wrapped(start, indent, ForeignText.visible(text, MAX_LENGTH))

@@ -15,9 +15,9 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 
-/** The texts that console, page and the build's failure share. */
+/** Rehearsal messages shared by the console output, the reports and the build failure. */
 public final class RehearsalWords {
-  /** Where a disagreement is reported. */
+  /** The issue tracker URL for reporting a disagreement with the model. */
   static final String ISSUES = Tool.HOME + "/issues";
 
   private static final int MAX_REASONS = 3;
@@ -34,7 +34,7 @@ public final class RehearsalWords {
     };
   }
 
-  /** Returns the first line of the build's failure. */
+  /** Returns the first line of the build failure message. */
   public static String heading(Verdict verdict) {
     return switch (verdict) {
       case HOLDS -> "the rehearsal passed";
@@ -76,8 +76,8 @@ public final class RehearsalWords {
   }
 
   /**
-   * Returns what broke or was cut off, or what model and brokers disagree about where nothing did:
-   * a line for each of the first, and one that counts the others.
+   * Returns the failures and timeouts, or the disagreements with the model if nothing failed. The
+   * first few get a line each, and a final line counts the rest.
    */
   public static List<String> failures(Rehearsal rehearsal) {
     List<String> reasons = new ArrayList<>();
@@ -111,20 +111,20 @@ public final class RehearsalWords {
             + " (kafka-k3s.rehearse.drill)");
   }
 
-  /** Says what model and brokers disagree about. */
+  /** Describes a disagreement between the model and the brokers. */
   static String disagreement(Prediction claim) {
     return claim.promise().word() + ", " + claim.event() + ": the model says \""
         + said(claim.promise(), claim.model()) + "\", the brokers say \""
         + said(claim.promise(), claim.observed()) + "\" (" + claim.figure() + ")";
   }
 
-  /** Returns the claims that model and brokers disagree about. */
+  /** Returns the predictions that the brokers contradicted. */
   static List<Prediction> disagreements(Rehearsal rehearsal) {
     return rehearsal.claims().stream().filter(Prediction::isDisagreement).toList();
   }
 
   /**
-   * Returns the state of a promise: {@code holds}, {@code stops}; {@code ?} where it is not known.
+   * Returns {@code holds}, {@code stops} or {@code loses} for a promise, or {@code ?} if unknown.
    */
   static String said(Promise promise, Optional<Boolean> holds) {
     return holds
@@ -132,7 +132,7 @@ public final class RehearsalWords {
         .orElse("?");
   }
 
-  /** Returns what the clients saw, as sentences without their ends. */
+  /** Returns the client statistics as sentences without final punctuation. */
   static List<String> traffic(Traffic traffic) {
     if (traffic.sent() == 0) {
       return List.of("no records were written");
@@ -156,7 +156,7 @@ public final class RehearsalWords {
                 NumberFormat.seconds(traffic.longestGapAt())));
   }
 
-  /** Returns the outcome of a step; a failure stands out. */
+  /** Returns the label for a step's outcome, in upper case for a failure. */
   static String outcome(StepResult step) {
     return switch (step.outcome()) {
       case PASSED -> "passed";
@@ -166,7 +166,7 @@ public final class RehearsalWords {
     };
   }
 
-  /** Returns a step's details, one line each, without those that are blank. */
+  /** Returns a step's details as non-empty lines. */
   static List<String> details(StepResult step) {
     return step.details().stream()
         .flatMap(String::lines)
@@ -175,7 +175,7 @@ public final class RehearsalWords {
         .toList();
   }
 
-  /** Returns a value of a replacement, hidden where its option holds a secret. */
+  /** Returns a value of a local change, masked if it contains a secret. */
   static String shown(LocalChange replacement, String value) {
     if (SecretMask.mask(value, "", false).equals(value)) {
       String name = replacement.what() + "=";

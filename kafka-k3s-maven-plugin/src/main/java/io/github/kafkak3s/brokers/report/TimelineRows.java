@@ -12,9 +12,9 @@ import java.util.List;
 import java.util.Map;
 import java.util.stream.Stream;
 
-/** The rows of the page's timeline, each a name and its spans of time. */
+/** Builds the rows of the HTML timeline. Each row has a name and a list of time spans. */
 record TimelineRows(Rehearsal rehearsal) {
-  /** From this wait for an acknowledgement on, writes count as waiting, in ms. */
+  /** The acknowledgement latency at which writes are shown as stalled, in ms. */
   static final long STALL = 500;
 
   List<Map<String, Object>> rows() {
@@ -80,7 +80,9 @@ record TimelineRows(Rehearsal rehearsal) {
     return spans;
   }
 
-  /** Returns when partitions were under-replicated or had no leader, and how many at most. */
+  /**
+   * Returns the intervals with under-replicated or offline partitions, each with its peak count.
+   */
   private List<Map<String, Object>> partitions(List<Partition> changes) {
     Map<String, Integer> replicas = new HashMap<>();
     changes.forEach(

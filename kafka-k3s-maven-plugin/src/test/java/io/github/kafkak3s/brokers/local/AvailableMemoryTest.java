@@ -11,7 +11,7 @@ import java.nio.file.Path;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** What the kernel's files say of the memory that is left. */
+/** Tests how available memory is read from {@code /proc} and cgroup files. */
 class AvailableMemoryTest {
   @TempDir
   Path root;

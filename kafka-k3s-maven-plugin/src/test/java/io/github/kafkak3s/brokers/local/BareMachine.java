@@ -8,9 +8,9 @@ import java.util.List;
 import java.util.Map;
 
 /**
- * A place for nodes that are started from properties files alone, without a bundle: a directory,
- * addresses, host names and child processes, all by the parts that the pods of a bundle are run
- * with. Nothing of it stays after its end.
+ * A test environment for Kafka nodes that start from plain properties files instead of a bundle. It
+ * provides a directory, addresses, host names and child processes, using the same classes as local
+ * clusters. Closing it removes everything.
  */
 public final class BareMachine implements AutoCloseable {
   private final RunDirectory directory;
@@ -46,15 +46,15 @@ public final class BareMachine implements AutoCloseable {
     this.hosts = machine.hosts;
   }
 
-  /** Returns this machine with another release on it; it ends with this one. */
+  /** Returns a view of this environment that uses another Kafka release and shares its lifetime. */
   public BareMachine with(String release) throws IOException {
     return new BareMachine(release, this);
   }
 
   /**
-   * Prepares a directory for nodes of a release, {@code 4.3.1}.
+   * Prepares an environment for a Kafka release such as {@code 4.3.1}.
    *
-   * @param names the host names of the nodes, by number; no other is known
+   * @param names the host names of the Kafka nodes, by index; no other name resolves
    */
   public static BareMachine of(String release, List<String> names)
       throws IOException, LocalException {
@@ -71,27 +71,27 @@ public final class BareMachine implements AutoCloseable {
     }
   }
 
-  /** Returns the directory of all that is written. */
+  /** Returns the working directory. */
   public Path directory() {
     return directory.path();
   }
 
-  /** Returns the loopback address of a node. */
+  /** Returns the loopback address of the Kafka node with the given index. */
   public String address(int number) {
     return loopback.pod(number);
   }
 
   /**
-   * Returns the command line of a main class of the release or of the tests; the process ends with
-   * this one, or as soon as its standard input does.
+   * Returns the command line for a main class from Kafka or the tests. The process exits with this
+   * JVM or when its standard input closes.
    *
-   * @param heap the option of the JVM, {@code -Xmx96m}
+   * @param heap the heap option, such as {@code -Xmx96m}
    */
   public List<String> command(String heap, String mainClass, List<String> arguments) {
     return java.line(List.of(heap, logging.option()), hosts, mainClass, arguments);
   }
 
-  /** Starts a process in a directory; what it writes goes to the end of a file. */
+  /** Starts a process in a directory and appends its output to a file. */
   public Process launch(
       List<String> command, Path workDirectory, Map<String, String> environment, Path output)
       throws IOException {
@@ -102,20 +102,22 @@ public final class BareMachine implements AutoCloseable {
     }
   }
 
-  /** Starts a client in between the nodes; it writes errors to the end of a file. */
+  /**
+   * Starts a client that resolves the Kafka nodes' host names. Its stderr is appended to a file.
+   */
   public Process startChild(String heap, String mainClass, List<String> arguments, Path log)
       throws IOException {
     return startChild(command(heap, mainClass, arguments), log);
   }
 
-  /** Starts a client outside of the cluster: it knows the names of a hosts file, and no other. */
+  /** Starts an external client that resolves only the names in the given hosts file. */
   public Process startOutside(Path hosts, String mainClass, List<String> arguments, Path log)
       throws IOException {
     List<String> options = List.of("-Xmx96m", logging.option());
     return startChild(java.line(options, hosts, mainClass, arguments), log);
   }
 
-  /** Starts a command whose output the caller reads; it writes errors to the end of a file. */
+  /** Starts a command whose stdout is read by the caller and whose stderr is appended to a file. */
   public Process startChild(List<String> command, Path log) throws IOException {
     try {
       return children.launch(command, directory(), log);

@@ -33,11 +33,11 @@ class ClassArchiveTest {
   private Path kept;
   private Path scratch;
 
-  /** A program whose class is archived. */
+  /** A minimal program whose class gets archived. */
   public static final class Program {
     private Program() {}
 
-    /** Says that it runs. */
+    /** Prints a marker line. */
     public static void main(String[] args) {
       System.out.println("runs");
     }
@@ -66,7 +66,7 @@ class ClassArchiveTest {
     return new ClassArchive(jars, scratch, isToBeRecorded);
   }
 
-  /** Runs the program; returns what it and the JVM say, classes and where they are from with it. */
+  /** Runs the program and returns the JVM's log line that shows where its class was loaded from. */
   private String run(List<String> options) throws Exception {
     List<String> command = new ArrayList<>();
     command.add(Path.of(System.getProperty("java.home"), "bin", "java").toString());

@@ -22,7 +22,9 @@ import org.junit.jupiter.api.condition.EnabledOnOs;
 import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Whatever the process dies of that runs a cluster, nothing of the cluster stays. */
+/**
+ * Tests that no child process survives when the JVM that runs a cluster is terminated or killed.
+ */
 @EnabledOnOs(value = OS.LINUX, disabledReason = "reads the command lines of processes")
 @Tag("slow")
 class DyingParentTest {
@@ -31,11 +33,11 @@ class DyingParentTest {
   @TempDir
   Path directory;
 
-  /** Runs a cluster of one node until it is ended; says how far it is. */
+  /** Runs a single-node cluster until it is killed, and prints each startup phase. */
   public static final class Parent {
     private Parent() {}
 
-    /** Runs it in the directory {@code args[0]}. */
+    /** Runs the cluster in the directory {@code args[0]}. */
     public static void main(String[] args) throws Exception {
       LocalCluster cluster = prepare(Path.of(args[0]));
       LocalPod pod = cluster.pods().get(0);
@@ -80,12 +82,14 @@ class DyingParentTest {
   private static void await(Predicate<Process> condition, Process parent) throws Exception {
     long end = System.nanoTime() + TimeUnit.SECONDS.toNanos(SECONDS);
     while (!condition.test(parent)) {
-      assertTrue(parent.isAlive() && System.nanoTime() < end, "it did not come so far");
+      assertTrue(parent.isAlive() && System.nanoTime() < end, "the parent did not reach this phase");
       Thread.sleep(5);
     }
   }
 
-  /** Runs the parent, lets it die in a moment, and returns where it said that clients come. */
+  /**
+   * Kills the parent in the given phase and asserts that its children exit and release their port.
+   */
   private void assertNothingStays(String moment, boolean isSigkill) throws Exception {
     Process parent = new ProcessBuilder(
             Path.of(System.getProperty("java.home"), "bin", "java").toString(),

@@ -24,7 +24,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/** What is made of manifests that somebody wrote by hand. */
+/** Tests how hand-written manifests are converted to local pods. */
 @EnabledOnOs(value = OS.LINUX, disabledReason = "one loopback address per pod")
 class ForeignPodsTest {
   private static final String RELEASE = "4.0.2";
@@ -54,7 +54,9 @@ class ForeignPodsTest {
     return Files.readString(Path.of(command.get(command.size() - 1)));
   }
 
-  /** Every option is as observed, but for those that are replaced. */
+  /**
+   * Asserts that every config property matches the manifests, except for reported local overrides.
+   */
   private static void assertOptions(LocalCluster cluster) throws Exception {
     List<String> replaced =
         cluster.replacements().stream().map(LocalChange::what).toList();
@@ -101,8 +103,8 @@ class ForeignPodsTest {
       assertOptions(cluster);
       FormatStep format = cluster.pods().get(2).plan().format();
       assertTrue(format.command().contains("kafka.tools.StorageTool"), format::toString);
-      assertFalse(format.command().contains("/bin/sh"), "no foreign script is run");
-      assertFalse(format.command().contains("bash"), "no foreign script is run");
+      assertFalse(format.command().contains("/bin/sh"), "no third-party script is run");
+      assertFalse(format.command().contains("bash"), "no third-party script is run");
     }
   }
 
@@ -273,7 +275,7 @@ class ForeignPodsTest {
         "name: \"\\0ata\"\n          mountPath:"));
     assertTrue(
         message.matches("deploy/statefulset.yaml:\\d+:\\d+: pod events-0 names \"[^\0]+ata\", which"
-            + " no path on this machine can have in it .+"),
+            + " is not a valid path on this machine .+"),
         message);
   }
 
@@ -423,7 +425,10 @@ class ForeignPodsTest {
     }
   }
 
-  /** A listener without a host answers at {@code localhost} too; one of {@code localhost} alone. */
+  /**
+   * A listener without a host is reachable on {@code localhost} too. A listener bound to {@code
+   * localhost} is reachable only from its own pod.
+   */
   @ParameterizedTest
   @CsvSource({
     "CONTROLLER://:9093, 1@localhost:9093, false",

@@ -25,13 +25,15 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
-/** The emitted format script, run by the shells of both images: what it formats and refuses. */
+/**
+ * Runs the generated format script in the shells of both images and tests when it formats a disk.
+ */
 @EnabledOnOs(value = OS.LINUX, disabledReason = "runs the shells of the images")
 @Tag("slow")
 class FormatScriptTest {
   private static final String FORMED = "bootstrap=false\n";
 
-  /** The last release whose controllers are guarded by the policy alone. */
+  /** The last release in which only {@code format.policy} guards controller disks. */
   private static final String BY_POLICY = "4.0.2";
 
   @TempDir
@@ -41,7 +43,7 @@ class FormatScriptTest {
     return Stream.of(Shell.dash(), Shell.busybox()).flatMap(Optional::stream);
   }
 
-  /** The script of one pod with the paths of this machine, and what it reads. */
+  /** A pod's format script and input files, rewritten to use local paths. */
   private final class Init {
     private final Shell shell;
     private final String pod;
@@ -51,7 +53,7 @@ class FormatScriptTest {
     private final Path disks;
     private final Path message = directory.resolve("termination-log");
 
-    /** Prepares the script; {@code tool} is what it calls to format. */
+    /** Prepares the script, with {@code tool} as the stub for {@code kafka-storage}. */
     Init(Shell shell, String caseName, String pod, String tool) throws IOException {
       this(shell, caseName, BY_POLICY, pod, tool, "exit 9");
     }
@@ -59,8 +61,8 @@ class FormatScriptTest {
     /**
      * Prepares the script.
      *
-     * @param tool what it calls to format
-     * @param program what it calls to ask other controllers
+     * @param tool the shell stub for {@code kafka-storage}
+     * @param program the shell stub for the check that queries the other controllers
      */
     Init(Shell shell, String caseName, String release, String pod, String tool, String program)
         throws IOException {
@@ -100,7 +102,7 @@ class FormatScriptTest {
       return disks.resolve(volume).resolve("kraft").resolve("meta.properties");
     }
 
-    /** Runs it; returns what it said, and before that its exit code. */
+    /** Runs the script and returns its exit code followed by its output. */
     String run(String... arguments) throws Exception {
       Files.deleteIfExists(message);
       List<String> command = new ArrayList<>(shell.command());
@@ -126,7 +128,7 @@ class FormatScriptTest {
       Files.writeString(policy, text);
       String said = run();
       assertTrue(said.startsWith("1 " + pod + " has an empty metadata disk"), said);
-      assertTrue(said.contains("spec.reformat"), "says what to do: " + said);
+      assertTrue(said.contains("spec.reformat"), "suggests a fix: " + said);
       assertEquals(said, "1 " + Files.readString(message));
     }
   }
@@ -161,7 +163,7 @@ class FormatScriptTest {
     Files.createDirectories(metadata);
     init.assertFormats();
     Path permission = Files.createFile(metadata.resolveSibling("may-format"));
-    assertTrue(init.run().startsWith("0 " + asks), "the disk was not formatted to the end");
+    assertTrue(init.run().startsWith("0 " + asks), "formatting was interrupted");
     Files.delete(permission);
     Files.delete(metadata);
 
@@ -235,7 +237,9 @@ class FormatScriptTest {
     init.assertFormats();
   }
 
-  /** Its disk has records and no metadata log: it would be an empty voter that deletes them. */
+  /**
+   * A ZooKeeper-era disk has records but no metadata log. As an empty voter, it would delete them.
+   */
   @ParameterizedTest
   @MethodSource("shells")
   void isNoVoterWithTheDiskOfAClusterWithZooKeeper(Shell shell) throws Exception {
@@ -254,7 +258,7 @@ class FormatScriptTest {
     new Init(shell, "dedicated-3-3", "orders-controllers-0", "echo \"$@\"").assertRefuses(FORMED);
   }
 
-  /** Kafka's own tool, called as the script does; the metadata is on the first of two disks. */
+  /** Uses the real {@code kafka-storage} tool, with the metadata log on the first of two disks. */
   @Test
   void kafkaFormatsEveryEmptyDiskAndLeavesOthersAlone() throws Exception {
     try (BareMachine machine = BareMachine.of(BY_POLICY, List.of("kafka-0"))) {
@@ -267,7 +271,7 @@ class FormatScriptTest {
       assertTrue(identity.contains("node.id=0"), identity);
       assertTrue(identity.contains("cluster.id=q3mBf0RzTkSVh7nXw2LdYA"), identity);
 
-      // What its first start leaves.
+      // Simulate the directory that Kafka creates on its first start.
       Files.createDirectories(init.meta("data-0").resolveSibling("__cluster_metadata-0"));
       Files.writeString(init.policy, FORMED);
       RunDirectory.delete(init.disks.resolve("data-1"));

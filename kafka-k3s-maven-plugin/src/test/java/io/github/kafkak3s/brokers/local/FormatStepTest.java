@@ -18,14 +18,16 @@ import org.junit.jupiter.api.condition.EnabledOnOs;
 import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.api.io.TempDir;
 
-/** The format step of a bundle, done by Kafka's own tool as its script was seen to do it. */
+/** Tests the local format step, which reproduces the bundle's script with Kafka's storage tool. */
 @EnabledOnOs(value = OS.LINUX, disabledReason = "one loopback address per pod")
 @Tag("slow")
 class FormatStepTest {
   @TempDir
   Path directory;
 
-  /** Returns a cluster that has formed elsewhere, in a directory as a user's home may have one. */
+  /**
+   * Prepares a cluster with the given format policy, in a path that contains a space and a quote.
+   */
   private LocalCluster formed(String policy) throws Exception {
     ManifestModel bundle = LocalBundles.changed(
         CaseFiles.texts(GoldenBundles.deploy("kafka-3.9").resolve("kafka")),
@@ -68,11 +70,11 @@ class FormatStepTest {
           said.startsWith("kafka-1 has an empty disk, and the cluster has already formed"), said);
       assertTrue(said.contains("deploy/kafka-configmap.yaml:"), said);
       assertFalse(Files.exists(disk.resolve("meta.properties")));
-      assertTrue(Files.readString(plan.log()).contains(said), "the pod's log has it");
+      assertTrue(Files.readString(plan.log()).contains(said), "the pod's log contains the refusal");
     }
   }
 
-  /** By the program of the bundle, without a permission of anybody. */
+  /** The bundle's empty-disk check allows the format without a {@code reformat} entry. */
   @Test
   void aLostDiskOfAControllerIsFormattedOnceTheOthersConfirm() throws Exception {
     ManifestModel bundle = LocalBundles.golden("smallest");

@@ -14,7 +14,7 @@ import java.util.Map;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** What the cluster's DNS would answer. */
+/** Tests that the hosts file matches the records that cluster DNS would serve. */
 class HostsFileTest {
   private static List<String> lines(ManifestModel bundle) {
     KafkaCluster cluster = bundle.clusters().get(0);

@@ -25,8 +25,9 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
 /**
- * The clusters of each kafka.yaml that was made of existing manifests form, serve and take its
- * topics and users. {@code -Dkafka-k3s.imported=strimzi} boots those alone whose names begin so.
+ * Tests that the cluster from each imported kafka.yaml forms, becomes ready and provisions its
+ * topics and users. Use {@code -Dkafka-k3s.imported=strimzi} to run only the files with that name
+ * prefix.
  */
 @EnabledOnOs(value = OS.LINUX, disabledReason = "one loopback address per pod")
 class ImportedConsequences {
@@ -46,7 +47,7 @@ class ImportedConsequences {
     }
   }
 
-  /** Returns the lab's release of the line that a kafka.yaml names. */
+  /** Returns the tested Kafka release with the same minor version as the given kafka.yaml. */
   private static String release(Path file) throws IOException {
     String version = "  version: ";
     String line = Files.readAllLines(file).stream()

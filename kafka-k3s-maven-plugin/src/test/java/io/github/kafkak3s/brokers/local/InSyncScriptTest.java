@@ -19,7 +19,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
-/** The script of the readiness probe, run by the shells of the images, with a tool that answers. */
+/** Runs the readiness probe script in the images' shells, with a stub for {@code kafka-topics}. */
 @EnabledOnOs(value = OS.LINUX, disabledReason = "runs the shells of the images")
 class InSyncScriptTest {
   private static final String OTHERS = """
@@ -28,7 +28,9 @@ class InSyncScriptTest {
       \tTopic: big\tPartition: 2\tLeader: none\tReplicas: 2,1,7\tIsr: 1\tElr: N/A\tLastKnownElr: N/A
       """;
 
-  /** As 4.3.1 and 3.9.2 print them, and while partitions move. */
+  /**
+   * Lines in which node 2 is out of sync, as printed by 4.3.1, by 3.9.2 and during reassignment.
+   */
   private static final List<String> BEHIND = List.of(
       "\tTopic: a\tPartition: 0\tLeader: 7\tReplicas: 2,7,1\tIsr: 7,1\tElr: \tLastKnownElr: \n",
       "\tTopic: b\tPartition: 3\tLeader: 12\tReplicas: 12,2\tIsr: 12\tElr: N/A\tLastKnownElr: N/A\n",
@@ -46,7 +48,7 @@ class InSyncScriptTest {
     return Stream.of(Shell.dash(), Shell.busybox(), bash).flatMap(Optional::stream);
   }
 
-  /** A pod whose node id is not its ordinal. */
+  /** A pod whose Kafka node ID differs from its ordinal. */
   private final class Pod {
     private final Shell shell;
     private final Path place = Files.createTempDirectory(directory, "a pod ");
@@ -68,7 +70,7 @@ class InSyncScriptTest {
       answers("echo 'Error while executing topic command : no topics are known'; exit 1");
     }
 
-    /** Replicas of three partitions on two disks. */
+    /** Adds replicas of three partitions across two disks. */
     Pod withReplicas() throws IOException {
       for (String replica : List.of("data-0/a-0", "data-1/b-3", "data-1/__consumer_offsets-49")) {
         Files.createDirectories(place.resolve(replica));
@@ -96,7 +98,7 @@ class InSyncScriptTest {
       return Files.readString(place.resolve("asked")).strip();
     }
 
-    /** Returns its exit code and what it says. */
+    /** Runs the probe and returns its exit code followed by its output. */
     String run() throws Exception {
       String home = place.toString();
       String tool = "timeout 50 '" + place.resolve("tool") + "' --command-config x";

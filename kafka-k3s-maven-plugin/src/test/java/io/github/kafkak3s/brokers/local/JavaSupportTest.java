@@ -15,7 +15,7 @@ class JavaSupportTest {
     return KafkaReleases.find(text).orElseThrow();
   }
 
-  /** Such brokers start, and their clients time out after minutes. */
+  /** Without this check, the brokers would start and their clients would time out after minutes. */
   @Test
   void passwordsAndTokensNeedANewerKafka() throws Exception {
     List<KafkaNode> nodes = LocalBundles.golden("secured").nodes();

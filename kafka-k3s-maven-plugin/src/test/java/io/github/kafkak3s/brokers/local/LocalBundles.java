@@ -30,18 +30,18 @@ import java.util.TreeMap;
 import java.util.concurrent.TimeUnit;
 import java.util.function.UnaryOperator;
 
-/** Bundles of tests and the jars that the build has resolved for them. */
+/** Loads test bundles and the Kafka jars that the build resolved for them. */
 public final class LocalBundles {
   private static final long SECONDS = 180;
 
   private LocalBundles() {}
 
-  /** Observes the bundle of a golden case, {@code smallest}. */
+  /** Loads the model of a golden bundle, such as {@code smallest}. */
   public static ManifestModel golden(String name) throws IOException {
     return observed(GoldenBundles.deploy(name));
   }
 
-  /** Observes a good bundle of manifests written by hand, {@code environment}. */
+  /** Loads the model of a valid hand-written bundle, such as {@code environment}. */
   public static ManifestModel foreign(String name) {
     try {
       Path directory = Jimfs.newFileSystem(Configuration.unix()).getPath("/" + name);
@@ -52,15 +52,13 @@ public final class LocalBundles {
     }
   }
 
-  /**
-   * Writes the manifests of a foreign bundle into a directory, a text replaced, and observes it.
-   */
+  /** Writes a hand-written bundle to a directory with one text replaced, and loads its model. */
   public static ManifestModel foreign(String name, Path directory, String text, String replacement)
       throws IOException {
     return changed(GoodBundles.texts(name), directory, each -> each.replace(text, replacement));
   }
 
-  /** Writes the manifests of a bundle into a directory, changed, and observes it. */
+  /** Applies a change to each manifest, writes the results to a directory and loads the model. */
   public static ManifestModel changed(
       Map<String, String> texts, Path directory, UnaryOperator<String> change) throws IOException {
     Map<String, String> changed = new TreeMap<>(texts);
@@ -70,7 +68,7 @@ public final class LocalBundles {
     return observed(directory);
   }
 
-  /** Observes the one bundle at or below a directory. */
+  /** Loads the model of the only bundle in a directory tree. */
   public static ManifestModel observed(Path directory) {
     Findings findings = new Findings();
     List<ManifestSet> sets = Manifests.read(directory, "deploy", findings);
@@ -80,7 +78,7 @@ public final class LocalBundles {
     return ManifestModel.of(sets.get(0), LintContext.NONE, new OptionCatalogues());
   }
 
-  /** Returns what a release runs with, {@code 4.3.1}, from the file that the build has written. */
+  /** Returns the jars for a release such as {@code 4.3.1}, from the build's class path file. */
   public static KafkaJars jars(String release) throws IOException {
     return new KafkaJars(
         KafkaReleases.find(release).orElseThrow(),
@@ -89,10 +87,7 @@ public final class LocalBundles {
         Optional.empty());
   }
 
-  /**
-   * Returns the same, the programs that bundles carry, and the classes of the tests, for main
-   * classes of their own.
-   */
+  /** Returns the jars for a release, plus the programs shipped in bundles and the test classes. */
   public static KafkaJars jarsWithTests(String release) throws IOException {
     KafkaJars jars = jars(release);
     List<Path> all = new ArrayList<>(jars.jars());
@@ -102,7 +97,7 @@ public final class LocalBundles {
     return new KafkaJars(jars.release(), all, jars.children(), jars.archives());
   }
 
-  /** Starts every pod of a cluster and waits until each of them serves. */
+  /** Starts every pod of a cluster and waits until all are ready. */
   public static void serve(LocalCluster cluster)
       throws IOException, InterruptedException, LocalException {
     for (LocalPod pod : cluster.pods()) {
@@ -113,12 +108,12 @@ public final class LocalBundles {
     }
   }
 
-  /** Waits until a pod serves; fails with its log where it does not. */
+  /** Waits until a pod is ready, or fails with the pod's log. */
   static void awaitReady(LocalPod pod) throws IOException, InterruptedException {
     await(pod, State.READY);
   }
 
-  /** Waits until a pod is in a state; fails with its log where it is not in time. */
+  /** Waits until a pod reaches a state, or fails with the pod's log on exit or timeout. */
   public static void await(LocalPod pod, State state) throws IOException, InterruptedException {
     long end = System.nanoTime() + TimeUnit.SECONDS.toNanos(SECONDS);
     for (State now = pod.state(); now != state; now = pod.state()) {

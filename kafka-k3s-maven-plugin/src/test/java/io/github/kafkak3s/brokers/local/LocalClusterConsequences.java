@@ -15,7 +15,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/** Pods of every shape become ready here, end when they are asked to, and come back. */
+/** Tests that local pods of each topology become ready, stop on SIGTERM and restart. */
 @EnabledOnOs(value = OS.LINUX, disabledReason = "one loopback address per pod")
 class LocalClusterConsequences {
   @TempDir
@@ -67,8 +67,8 @@ class LocalClusterConsequences {
   }
 
   /**
-   * As the JVM ends on SIGTERM; or as Kafka halts where that meets what is still starting and its
-   * shutdown fails ({@code kafka.Kafka}, the shutdown hook of {@code main}).
+   * Expects exit code 143 for SIGTERM. If the signal arrives during startup, the shutdown hook in
+   * {@code kafka.Kafka} may fail and halt with exit code 1 instead.
    */
   private static void assertEndedInOrder(LocalPod pod) throws Exception {
     String log = Files.readString(pod.log());

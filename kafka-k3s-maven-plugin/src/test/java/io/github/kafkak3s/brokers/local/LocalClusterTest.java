@@ -14,7 +14,7 @@ import org.junit.jupiter.api.condition.EnabledOnOs;
 import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Real brokers are made of a bundle's pods. */
+/** Tests how a bundle's pods are prepared to run as local brokers. */
 @EnabledOnOs(value = OS.LINUX, disabledReason = "one loopback address per pod")
 class LocalClusterTest {
   @TempDir

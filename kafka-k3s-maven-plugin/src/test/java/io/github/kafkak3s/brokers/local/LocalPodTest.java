@@ -17,7 +17,7 @@ import org.junit.jupiter.api.condition.EnabledOnOs;
 import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.api.io.TempDir;
 
-/** A pod of which the process is no Kafka. */
+/** Tests the pod lifecycle with shell scripts in place of Kafka. */
 @EnabledOnOs(
     value = {OS.LINUX, OS.MAC},
     disabledReason = "runs /bin/sh")
@@ -48,7 +48,7 @@ class LocalPodTest {
         List.of("/bin/sh", "-c", script), Map.of(), false, Optional.empty(), List.of(), List.of());
   }
 
-  /** Returns a step that counts its calls in the log, formats the disk and may refuse it. */
+  /** Returns a format step that logs each call and fails if the config contains "refuse". */
   private FormatStep counted(Path config) {
     Path disk = directory.resolve("pod/disk");
     return new FormatStep(
@@ -128,7 +128,7 @@ class LocalPodTest {
     with(counted(config), "exec sleep 600", pod -> {
       startAndKill(pod);
       startAndKill(pod);
-      assertEquals(1, calls(pod), "the disk is as the step left it");
+      assertEquals(1, calls(pod), "the disk is unchanged");
 
       pod.loseDisks();
       startAndKill(pod);
@@ -136,18 +136,18 @@ class LocalPodTest {
 
       Files.writeString(properties, "node.id=7");
       startAndKill(pod);
-      assertEquals(3, calls(pod), "the disk is another node's");
+      assertEquals(3, calls(pod), "the disk belongs to another node");
 
       pod.detachDisks();
       startAndKill(pod);
-      assertEquals(4, calls(pod), "the disk is not there");
+      assertEquals(4, calls(pod), "the disk is detached");
       pod.attachDisks();
       startAndKill(pod);
-      assertEquals(4, calls(pod), "the disk is back, the same to the byte");
+      assertEquals(4, calls(pod), "the disk is reattached unchanged");
 
       pod.allowFormat();
       startAndKill(pod);
-      assertEquals(5, calls(pod), "the step was given a permission");
+      assertEquals(5, calls(pod), "reformatting was allowed");
 
       Files.writeString(config, "node.id=3");
       startAndKill(pod);
@@ -156,7 +156,7 @@ class LocalPodTest {
       Files.writeString(config, "refuse");
       assertTrue(pod.start().isPresent());
       assertTrue(pod.start().isPresent());
-      assertEquals(8, calls(pod), "what has refused is asked again");
+      assertEquals(8, calls(pod), "a failed step runs again");
     });
   }
 

@@ -14,7 +14,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.EnabledOnOs;
 import org.junit.jupiter.api.condition.OS;
 
-/** Runs beside each other, and pods of one run, have addresses of their own. */
+/** Tests that concurrent runs, and the pods within a run, get distinct loopback addresses. */
 class LoopbackTest {
   @Test
   @EnabledOnOs(value = OS.LINUX, disabledReason = "one loopback address per pod")
@@ -39,7 +39,7 @@ class LoopbackTest {
     for (int port : List.of(9092, 9093, 19092, 29092, 29093)) {
       Optional<ServerSocket> container = Loopback.bound("0.0.0.0", port);
       if (container.isEmpty()) {
-        // This machine has a real one.
+        // Another process on this machine already uses the port.
         continue;
       }
       Loopback.claim(1).close();

@@ -31,7 +31,7 @@ import org.junit.jupiter.api.condition.EnabledOnOs;
 import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Pods share 127.0.0.1, for clients that know none of the bundle's names. */
+/** Tests the mode in which pods share 127.0.0.1 and use separate ports. */
 @Tag("slow")
 class OwnPortsTest {
   @TempDir
@@ -61,7 +61,7 @@ class OwnPortsTest {
             Optional.of(new FixedPorts(host, port))));
   }
 
-  /** Returns the first of 20 ports that nothing listens on. */
+  /** Returns the first of 20 consecutive free ports. */
   private static int freePorts() {
     return IntStream.iterate(12_000 + (int) (ProcessHandle.current().pid() % 300) * 20, p -> p + 20)
         .filter(first ->
@@ -155,7 +155,7 @@ class OwnPortsTest {
                   LocalException.class, () -> prepare(directory, "smallest", "127.0.0.1", port))
               .getMessage());
     }
-    // Its brokers do not listen yet.
+    // The ports are reserved even though the brokers have not started.
     try (LocalCluster first = prepare(directory, "smallest", "127.0.0.1", port)) {
       assertEquals(3, first.pods().size());
       assertEquals(
@@ -217,7 +217,7 @@ class OwnPortsTest {
   void clusterThatACleanHasTakenTheFilesOfLeavesNoneInTheWay() throws Exception {
     LocalCluster cleaned = prepare("single", "4.3.1", false);
     RunDirectory.delete(directory);
-    // As its broker does, which goes on for a moment.
+    // Simulate a broker that keeps writing briefly after the directory is deleted.
     Files.createDirectories(cleaned.pods().get(0).plan().disks().get(0));
     cleaned.close();
     prepare("single", "4.3.1", false).close();
@@ -267,7 +267,7 @@ class OwnPortsTest {
     }
   }
 
-  /** The controllers' files say that nodes show a certificate; the broker's do not. */
+  /** Only the controllers' config requests client certificates, so the single node must add it. */
   @Test
   void foldedNodeKnowsItself() throws Exception {
     try (LocalCluster cluster = prepare("cert-manager", "4.3.1", true)) {
@@ -278,7 +278,7 @@ class OwnPortsTest {
     }
   }
 
-  /** Of a foreign bundle whose nodes are made of the environment. */
+  /** Uses a hand-written bundle that configures Kafka through environment variables. */
   @Test
   void foldedClusterServesClientsOfThisMachine() throws Exception {
     ManifestModel bundle = LocalBundles.foreign("environment");

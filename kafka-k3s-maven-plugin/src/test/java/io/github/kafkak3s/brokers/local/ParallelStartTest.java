@@ -29,9 +29,9 @@ class ParallelStartTest {
         first.add(pod);
       }
       all.countDown();
-      // One after the other they would wait here for ever.
+      // If the pods started sequentially, this wait would time out.
       if (!all.await(60, TimeUnit.SECONDS)) {
-        throw new LocalException("nobody else is started");
+        throw new LocalException("the pods did not start in parallel");
       }
       return pod == 0 ? Optional.of("refused") : Optional.empty();
     });

@@ -18,7 +18,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Brokers of this machine get what the Job makes in the cluster. */
+/** Tests that local brokers get the same topics, users and ACLs as the real cluster. */
 @Tag("slow")
 class ProvisionerTest {
   private static final Locale LOCALE = Locale.getDefault();
@@ -26,7 +26,7 @@ class ProvisionerTest {
   @TempDir
   Path directory;
 
-  /** Kafka's clients log in by SCRAM with the digits of the locale, and are refused with others. */
+  /** Kafka's SCRAM client formats numbers in the default locale and fails with non-ASCII digits. */
   @BeforeAll
   static void usesPlainDigits() {
     Locale.setDefault(Locale.ROOT);

@@ -17,13 +17,15 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
-/** The class of the certificates builds on one of Kafka that is no API: brokers must take it. */
+/** Tests certificate reloading on real brokers, because it depends on an internal Kafka class. */
 @Tag("slow")
 class ReloadedCertificateTest {
   @TempDir
   Path directory;
 
-  /** The oldest and the newest release, or those of {@code -Dkafka-k3s.lab=3.9.2,4.0.2}. */
+  /**
+   * Returns the oldest and newest release, or the releases in {@code -Dkafka-k3s.lab=3.9.2,4.0.2}.
+   */
   static Stream<String> releases() {
     List<String> all = LabBundles.RELEASES;
     String ends = all.get(0) + "," + all.get(all.size() - 1);

@@ -18,9 +18,9 @@ import org.junit.jupiter.api.condition.EnabledOnOs;
 import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Only what bears this plugin's mark is deleted. */
+/** Tests that only directories with this plugin's marker file are emptied. */
 class RunDirectoryTest {
-  /** More than any system gives to a process. */
+  /** An owner line with a PID that is too large to exist on any system. */
   private static final String GONE = "owner 999999999 1";
 
   private static final String HEADER = "A cluster of kafka-k3s runs, or ran, in this directory.";

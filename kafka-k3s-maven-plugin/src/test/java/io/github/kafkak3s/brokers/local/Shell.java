@@ -8,22 +8,22 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * What stands for an image's {@code /bin/sh}.
+ * A local shell that substitutes for an image's {@code /bin/sh}.
  *
- * @param command the shell's program and leading arguments
- * @param path the search path of the commands that a script calls
+ * @param command the shell executable and its leading arguments
+ * @param path the {@code PATH} for commands that a script calls
  */
 record Shell(List<String> command, String path) {
-  /** This machine's own. */
+  /** The host's {@code /bin/sh}. */
   static final Shell SYSTEM = new Shell(List.of("/bin/sh"), "/usr/bin:/bin");
 
-  /** Debian's shell, strict POSIX; empty where it is not installed. */
+  /** Returns dash, Debian's strict POSIX shell, or empty if it is not installed. */
   static Optional<Shell> dash() {
     return program("dash").map(dash -> new Shell(List.of(dash.toString()), "/usr/bin:/bin"));
   }
 
   /**
-   * The shell of Alpine images with its own grep, tee and the like; empty where busybox is not
+   * Returns the BusyBox shell and applets used by Alpine images, or empty if BusyBox is not
    * installed.
    */
   static Optional<Shell> busybox() throws IOException {

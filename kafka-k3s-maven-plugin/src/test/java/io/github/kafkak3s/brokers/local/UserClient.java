@@ -18,17 +18,17 @@ import org.apache.kafka.common.serialization.StringDeserializer;
 import org.apache.kafka.common.serialization.StringSerializer;
 
 /**
- * A service that uses the cluster as one user, by nothing but a file of options.
+ * A test client that accesses the cluster as one user, configured only by a properties file.
  *
- * @param options the options of its clients
+ * @param options the Kafka client config
  */
 public record UserClient(Properties options) {
-  /** What is answered where nothing was refused. */
+  /** The result of an operation that succeeded. */
   public static final String DONE = "done";
 
   private static final Duration TIMEOUT = Duration.ofSeconds(60);
 
-  /** Reads the options from a file. */
+  /** Creates a client from a properties file. */
   public static UserClient of(Path file) throws IOException {
     Properties options = new Properties();
     try (Reader reader = Files.newBufferedReader(file)) {
@@ -37,12 +37,12 @@ public record UserClient(Properties options) {
     return new UserClient(options);
   }
 
-  /** Writes a record; returns the exception that it gets by its name, or {@link #DONE}. */
+  /** Produces a record. Returns {@link #DONE}, or the simple name of the resulting exception. */
   public String write(String topic, String text) throws InterruptedException {
     return write(topic, text, Map.of());
   }
 
-  /** Writes a record in a transaction. */
+  /** Produces a record in a transaction. */
   public String transact(String topic, String text, String id) throws InterruptedException {
     return write(topic, text, Map.of("transactional.id", id));
   }
@@ -65,7 +65,9 @@ public record UserClient(Properties options) {
     }
   }
 
-  /** Names the broker's answer: a producer that has already had it wraps it in another one. */
+  /**
+   * Returns the simple name of the broker's error, unwrapping the producer's wrapper exceptions.
+   */
   private static String refusal(Exception e) {
     Throwable answer = e;
     while (answer.getCause() != null
@@ -75,7 +77,7 @@ public record UserClient(Properties options) {
     return answer.getClass().getSimpleName();
   }
 
-  /** Reads the first record of a topic as a group; returns it, or the exception by its name. */
+  /** Consumes the first record of a topic in a group. Returns its value or the exception's name. */
   public String read(String topic, String group) {
     Properties all = with(Map.of("group.id", group, "auto.offset.reset", "earliest"));
     try (KafkaConsumer<String, String> consumer =

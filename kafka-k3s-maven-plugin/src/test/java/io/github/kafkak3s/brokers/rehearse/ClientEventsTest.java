@@ -10,7 +10,7 @@ import io.github.kafkak3s.brokers.rehearse.Timeline.Span;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
-/** Lines of clients that were recorded, and what is kept of them. */
+/** Tests the parsing of recorded client output. */
 class ClientEventsTest {
   private final RecordLedger ledger = new RecordLedger();
   private final TimelineRecorder recorder =

@@ -27,7 +27,7 @@ class ClusterStartTest {
     answer("0", List.of("0", "1", "2"), "0", "1", "2");
   }
 
-  /** Sets what the quorum says of its leader and its voters, and which brokers are registered. */
+  /** Stubs the quorum leader, the voters and the registered brokers. */
   private void answer(String leader, List<String> voters, String... brokers) {
     fake.answer("quorum", each -> {
       List<List<String>> rows = new ArrayList<>(List.of(List.of(leader)));
@@ -62,7 +62,7 @@ class ClusterStartTest {
     assertEquals("3 pods formed a cluster in 3.0 s, led by kafka-0", result.summary());
   }
 
-  /** Broker 0 is registered, and refuses connections for a time. */
+  /** Makes broker 0 refuse connections until the given time, although it is registered. */
   private void refuseUntil(long ms) {
     fake.answer(
         "cluster",

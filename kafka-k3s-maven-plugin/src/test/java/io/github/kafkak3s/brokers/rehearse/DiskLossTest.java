@@ -47,7 +47,7 @@ class DiskLossTest {
             + " are lost",
         result.summary());
     Prediction claim = fake.context.claims().get(0);
-    // The proof knows that the disks would be formatted.
+    // The model predicts that the empty disks get formatted.
     assertEquals(Optional.of(false), claim.model());
     assertEquals(Optional.of(false), claim.observed());
     int third = indexOf("kafka-2 starts");

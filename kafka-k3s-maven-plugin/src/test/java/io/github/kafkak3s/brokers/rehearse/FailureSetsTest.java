@@ -12,7 +12,7 @@ import java.util.Optional;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
-/** Which pods fail together, and how they are killed and had back. */
+/** Tests how sets of pods are chosen, killed and restarted. */
 class FailureSetsTest {
   private static final Guarantees NONE = new Guarantees(List.of());
 

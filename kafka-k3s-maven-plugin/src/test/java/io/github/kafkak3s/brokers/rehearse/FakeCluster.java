@@ -15,11 +15,13 @@ import java.util.concurrent.CompletableFuture;
 import java.util.function.Function;
 
 /**
- * A cluster without processes: pods that do as they are told, a clock that only waiting moves, and
- * clients whose answers a test gives. What has happened is in {@link #events}.
+ * A simulated cluster with fake pods, a virtual clock that advances only on sleep, and stubbed
+ * client responses. Pod operations are logged in {@link #events}.
  */
 final class FakeCluster {
-  /** How long a pod takes to be ready, and to end, in ms. */
+  /**
+   * The time that a pod takes to become ready, in ms. {@link #END} is the time it takes to stop.
+   */
   static final long BOOT = 3_000;
 
   static final long END = 1_000;
@@ -34,7 +36,7 @@ final class FakeCluster {
   private final Map<String, Function<List<String>, List<List<String>>>> answers = new HashMap<>();
   private long now;
 
-  /** Whether every voter follows, at each {@link #work}. */
+  /** Whether {@link #work} reports that all voters have caught up. */
   boolean follows = true;
 
   FakeCluster(KafkaCluster cluster, long limit) {
@@ -78,12 +80,12 @@ final class FakeCluster {
         });
   }
 
-  /** Does something later. */
+  /** Schedules a task to run after a delay. */
   void in(long ms, Runnable task) {
     agenda.computeIfAbsent(now + ms, each -> new ArrayList<>()).add(task);
   }
 
-  /** Does something again and again. */
+  /** Schedules a task to run periodically. */
   void every(long ms, Runnable task) {
     in(ms, () -> {
       task.run();
@@ -91,7 +93,10 @@ final class FakeCluster {
     });
   }
 
-  /** Sets what the clients answer; null for no answer, and an exception of this test's for none. */
+  /**
+   * Stubs the response to a client request. Return null to leave the request pending, or throw
+   * {@code IllegalStateException} to fail it.
+   */
   void answer(String verb, Function<List<String>, List<List<String>>> answer) {
     answers.put(verb, answer);
   }
@@ -116,7 +121,7 @@ final class FakeCluster {
     return pods.stream().filter(pod -> pod.name().equals(name)).findFirst().orElseThrow();
   }
 
-  /** Every partition acknowledges and gives what was asked for at this moment. */
+  /** Simulates a successful write and read on each given partition at the current time. */
   void work(String... partitions) {
     if (follows) {
       recorder.followed(now);
@@ -133,7 +138,7 @@ final class FakeCluster {
     return now;
   }
 
-  /** A pod that is ready some time after its start. */
+  /** A fake pod that becomes ready after a delay. */
   final class FakePod implements PodHandle {
     private final KafkaNode node;
     State state = State.DOWN;
@@ -173,7 +178,7 @@ final class FakeCluster {
       return refusal;
     }
 
-    /** Ends by itself. */
+    /** Simulates an unexpected exit with the given code. */
     void crash(int code) {
       start++;
       state = State.DOWN;

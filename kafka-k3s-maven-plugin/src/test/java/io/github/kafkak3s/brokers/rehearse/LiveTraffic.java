@@ -6,11 +6,13 @@ import java.util.List;
 import java.util.concurrent.CompletionException;
 
 /**
- * The clients of a rehearsal, for drills that change a cluster in ways that a rehearsal does not:
- * one writes a topic of three partitions with acks=all, another reads it all the while.
+ * Background traffic for end-to-end tests, using the rehearsal's clients. A producer writes to a
+ * three-partition topic with acks=all while a consumer reads it.
  */
 public final class LiveTraffic implements AutoCloseable {
-  /** What {@link #of} is to start, with a file of client options and its second argument. */
+  /**
+   * The main class of the process passed to {@link #of}. It takes a client config and a start time.
+   */
   public static final String MAIN = "io.github.kafkak3s.brokers.local.child.RehearsalClient";
 
   private static final String PARTITIONS = "3";
@@ -28,7 +30,9 @@ public final class LiveTraffic implements AutoCloseable {
     awaitWrites();
   }
 
-  /** Creates a topic by a process that runs {@link #MAIN}, and begins to write and read it. */
+  /**
+   * Creates a topic and starts producing and consuming, using a process that runs {@link #MAIN}.
+   */
   public static LiveTraffic of(Process process, Path log, String topic)
       throws InterruptedException {
     return new LiveTraffic(process, log, topic);
@@ -38,7 +42,7 @@ public final class LiveTraffic implements AutoCloseable {
     return client.ask(TIMEOUT, verb, List.of(arguments)).join();
   }
 
-  /** Waits until every partition has acknowledged a record that was sent from now on. */
+  /** Waits until every partition has acknowledged a record sent after this call. */
   public void awaitWrites() throws InterruptedException {
     if (!writesWithin(TIMEOUT)) {
       throw new AssertionError(
@@ -47,9 +51,9 @@ public final class LiveTraffic implements AutoCloseable {
   }
 
   /**
-   * Waits for the same, but no longer than so many ms.
+   * Like {@link #awaitWrites}, but with the given timeout in ms.
    *
-   * @return whether it came to that
+   * @return whether every partition acknowledged a record in time
    */
   public boolean writesWithin(long millis) throws InterruptedException {
     long now = clock.now();
@@ -63,8 +67,7 @@ public final class LiveTraffic implements AutoCloseable {
   }
 
   /**
-   * Waits until every replica is in sync and every controller has all of the leader's log, or for
-   * so long, in ms.
+   * Waits up to {@code most} ms until all replicas are in sync and all controllers have caught up.
    */
   public void awaitSettled(long most) throws InterruptedException {
     long now = clock.now();
@@ -77,14 +80,12 @@ public final class LiveTraffic implements AutoCloseable {
     return recorder.replicas().values().stream().allMatch(TimelineRecorder.Replicas::isWhole);
   }
 
-  /**
-   * Returns the longest time since the last call in which a partition acknowledged nothing, in ms.
-   */
+  /** Returns the longest acknowledgement gap on any partition since the previous call, in ms. */
   public long nextPause() {
     return ledger.nextGap(clock.now()).length();
   }
 
-  /** Ends writing, reads everything, and returns what has come of it. */
+  /** Stops the producer, reads all records and returns the statistics. */
   public Traffic end() {
     try {
       ask("stop");

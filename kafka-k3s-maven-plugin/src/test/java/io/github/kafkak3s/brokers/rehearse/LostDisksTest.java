@@ -15,7 +15,7 @@ import java.util.List;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
 
-/** Whose disks are lost while pods are away, and what is claimed of it. */
+/** Tests which pods lose their disks and which predictions are recorded. */
 class LostDisksTest {
   private ManifestModel bundle;
   private FakeCluster fake;
@@ -75,7 +75,7 @@ class LostDisksTest {
     assertEquals(Optional.of("durability: 1 node failure"), claims.get(0).guarantee());
     assertEquals(Optional.of(true), claims.get(0).model());
     assertEquals(Optional.of(true), claims.get(0).observed());
-    // One more ends the cluster.
+    // Losing one more disk would destroy the cluster.
     assertEquals("kafka-0, kafka-1 and kafka-2 lose their disks", claims.get(1).event());
     assertEquals(Optional.empty(), claims.get(1).guarantee());
     assertEquals(Optional.of(false), claims.get(1).model());

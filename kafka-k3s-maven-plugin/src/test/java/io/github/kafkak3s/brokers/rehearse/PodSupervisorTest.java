@@ -8,7 +8,7 @@ import java.util.Optional;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
-/** What the pods of {@code start} and of a rehearsal have in place of a kubelet. */
+/** Tests the kubelet emulation used by the {@code start} goal and by rehearsals. */
 class PodSupervisorTest {
   private FakeCluster fake;
   private FakeCluster.FakePod pod;

@@ -17,7 +17,7 @@ class RecordLedgerTest {
     ledger.sent("a-0", 1, 1_000);
     ledger.sent("a-0", 2, 1_500);
     ledger.acknowledged("a-0", 1, 1_000, 4_000);
-    // It waits since the answer before, not since it was sent.
+    // This record's gap starts at the previous acknowledgement, not at its send time.
     ledger.acknowledged("a-0", 2, 1_500, 4_001);
     assertEquals(new RecordLedger.Gap("a-0", 1_000, 4_000), ledger.nextGap(9_000));
     assertEquals(0, ledger.nextGap(9_000).length());
@@ -60,7 +60,7 @@ class RecordLedgerTest {
       }
     }
     ledger.read("a-0", 4);
-    // What nobody has looked for is not lost.
+    // Records only count as lost after the partition has been verified.
     assertEquals(Map.of(), ledger.lost());
     ledger.verified("a-0", "0-1,3-3,5-5");
     ledger.verified("a-1", "");

@@ -15,7 +15,7 @@ import java.util.List;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
 
-/** Which steps are done, and what becomes of the rest where one fails. */
+/** Tests which steps run, and how a failed step affects the remaining steps. */
 class RehearsalStepsTest {
   private FakeCluster fake;
 

@@ -85,7 +85,7 @@ class RollingRestartTest {
     fake.events.add("kafka-2 is asked to end at " + fake.now());
     assertTrue(roll().hasPassed());
     assertTrue(at("kafka-1 is asked") >= at("kafka-2 is asked") + late, fake.events::toString);
-    // From then on all follow, and nobody waits longer than a pod takes to come back.
+    // Once all voters have caught up, each pod waits only for the previous pod's restart.
     assertTrue(at("kafka-0 is asked") < at("kafka-1 is asked") + 6_000, fake.events::toString);
   }
 
@@ -181,7 +181,7 @@ class RollingRestartTest {
             .filter(each -> each.contains("has empty disks"))
             .map(each -> each.substring(0, 8))
             .toList());
-    // Three replicas: what is away at a time is one.
+    // With three replicas and one pod down at a time, no record is lost.
     assertEquals(Optional.of(true), disks.expected());
   }
 

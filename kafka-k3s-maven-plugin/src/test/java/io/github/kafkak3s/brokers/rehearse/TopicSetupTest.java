@@ -22,7 +22,7 @@ class TopicSetupTest {
   private final List<List<String>> created = new ArrayList<>();
   private FakeCluster fake;
 
-  /** Starts a cluster whose topics come out like this, {@code replicas} and {@code minIsr}. */
+  /** Starts a fake cluster that creates topics with the given replica count and minimum ISR. */
   private void start(String golden, String replicas, String minIsr) throws Exception {
     start(LocalBundles.golden(golden), replicas, minIsr);
   }
@@ -134,7 +134,7 @@ class TopicSetupTest {
     });
     StepActions.Result result = new TopicSetup(fake.context).run();
     assertEquals(
-        List.of("with every pod there, in 45.1 s these partitions acknowledged nothing: drill-2;"
+        List.of("with all pods running, in 45.1 s these partitions acknowledged nothing: drill-2;"
             + " these could not be read: none"),
         result.details());
   }

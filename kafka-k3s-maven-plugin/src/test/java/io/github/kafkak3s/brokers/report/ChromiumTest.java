@@ -18,8 +18,8 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.EnabledIf;
 import org.junit.jupiter.api.io.TempDir;
 
-/** The page in a real browser, where there is one. */
-@EnabledIf("isThere")
+/** Tests the HTML report in Chromium. Skipped if Chromium is not installed. */
+@EnabledIf("isInstalled")
 class ChromiumTest {
   private static final String PROGRAM = "chromium";
   private static final long TIMEOUT_SECONDS = 120;
@@ -27,7 +27,7 @@ class ChromiumTest {
   @TempDir
   Path directory;
 
-  static boolean isThere() {
+  static boolean isInstalled() {
     return program().isPresent();
   }
 
@@ -40,7 +40,7 @@ class ChromiumTest {
         .findFirst();
   }
 
-  /** Returns what the browser writes, after it has said nothing on the page's console. */
+  /** Opens a page, asserts that the browser console stays empty and returns Chromium's output. */
   private String run(Path page, String... options) throws IOException, InterruptedException {
     Path out = directory.resolve("out");
     Path log = directory.resolve("log");
@@ -68,7 +68,7 @@ class ChromiumTest {
         .start();
     try {
       process.getOutputStream().close();
-      assertTrue(process.waitFor(TIMEOUT_SECONDS, TimeUnit.SECONDS), "it does not end");
+      assertTrue(process.waitFor(TIMEOUT_SECONDS, TimeUnit.SECONDS), "Chromium did not exit");
     } finally {
       process.destroyForcibly();
     }
@@ -80,7 +80,7 @@ class ChromiumTest {
 
   @Test
   void placesTheTimelineWithoutAWordOnTheConsole() throws Exception {
-    // 24.4 s to 34.1 s of 94.86 s: the browser computes it by the style sheet.
+    // The span covers 24.4 s to 34.1 s of 94.86 s; the style sheet computes its position.
     String page = RehearsalPage.write(Rehearsals.broken())
         .replace("default-src 'none'", "script-src 'unsafe-inline'")
         .replace("</body>", """

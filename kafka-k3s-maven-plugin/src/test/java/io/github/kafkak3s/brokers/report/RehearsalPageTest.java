@@ -21,7 +21,7 @@ import org.w3c.dom.Element;
 import org.w3c.dom.NodeList;
 import org.xml.sax.InputSource;
 
-/** The page as a document, which is well-formed XML: what it shows, and that texts stay texts. */
+/** Parses the HTML report as XML and tests its content and escaping. */
 class RehearsalPageTest {
   private static Document parsed(Rehearsal rehearsal) throws Exception {
     DocumentBuilder builder = DocumentBuilderFactory.newInstance().newDocumentBuilder();

@@ -31,8 +31,8 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestFactory;
 
 /**
- * A rehearsal on the console, as JSON and as a page. What they look like stands in
- * {@code rehearse/report}: the broken one as a whole, the others by what differs from it.
+ * Tests the console, JSON and HTML reports. The expected output is in {@code rehearse/report}: in
+ * full for the broken rehearsal, and as a patch for the others.
  */
 class RehearsalReportsTest {
   private static final Path EXPECTED = CaseFiles.group("rehearse/report");
@@ -63,7 +63,7 @@ class RehearsalReportsTest {
         .collect(Collectors.joining());
   }
 
-  /** Leaves out all but the first three of the measurements, of which there are hundreds. */
+  /** Keeps only the first three of the hundreds of latency buckets. */
   private static String brief(String text) {
     return Golden.json(
         text.replaceAll("(\"latencies\": \\[(?:\\s*\\{[^}]*},){3})(?:\\s*\\{[^}]*},?)*+", "$1 …"));
@@ -75,7 +75,7 @@ class RehearsalReportsTest {
     for (String name : List.of("holds", "broken", "unformed", "unfinished")) {
       all.putAll(written(name, all().get(name)));
     }
-    // RehearsalPageTest looks at the page.
+    // RehearsalPageTest covers the HTML report.
     all.keySet().removeIf(name -> name.endsWith(".html"));
     all.replaceAll((name, text) -> name.endsWith(".json") ? brief(text) : text);
     SortedMap<String, String> broken = new TreeMap<>(all.subMap("broken", "broken~"));
@@ -104,7 +104,7 @@ class RehearsalReportsTest {
   Stream<DynamicTest> jsonIsWhatItsSchemaSays() throws IOException {
     Schema schema = schema();
     return all().entrySet().stream()
-        .filter(each -> !each.getKey().equals("nasty")) // its times are before the beginning
+        .filter(each -> !each.getKey().equals("nasty")) // it has negative times
         .map(each -> dynamicTest(each.getKey(), () -> {
           String text = RehearsalJson.write(each.getValue());
           assertEquals(List.of(), schema.validate(text, InputFormat.JSON));
@@ -150,7 +150,7 @@ class RehearsalReportsTest {
         .values()
         .forEach(rehearsal -> RehearsalTable.lines(rehearsal, PAGE).forEach(line -> {
           assertEquals(Texts.visible(line.text()), line.text());
-          assertFalse(line.text().isBlank(), "a line that says nothing");
+          assertFalse(line.text().isBlank(), "empty line");
         }));
   }
 

@@ -37,7 +37,7 @@ import org.apache.kafka.common.errors.TopicExistsException;
 import org.apache.kafka.common.serialization.LongDeserializer;
 import org.apache.kafka.common.serialization.LongSerializer;
 
-/** Answers the requests of {@link RehearsalClient}. */
+/** Handles the requests that {@link RehearsalClient} receives. */
 final class ClientRequests {
   private static final int REQUEST_TIMEOUT_MS = 5_000;
   private static final int RETRY_MS = 200;
@@ -52,9 +52,9 @@ final class ClientRequests {
   }
 
   /**
-   * Answers a request with rows.
+   * Handles a request and returns the result rows.
    *
-   * @param end when the timeout of who asks is over
+   * @param end the request's deadline
    */
   List<List<Object>> answer(String verb, List<String> arguments, long end) throws Exception {
     return switch (verb) {
@@ -74,8 +74,8 @@ final class ClientRequests {
 
   private synchronized Admin admin() {
     if (admin == null) {
-      // What watches looks soon whether a broker is back; the other clients wait as applications
-      // do.
+      // Use a short backoff to detect restarted brokers quickly. The other clients keep the default
+      // backoff, as applications do.
       admin = Admin.create(client.options("reconnect.backoff.max.ms=" + RETRY_MS));
       watch = new ClusterWatch(client, admin);
     }
@@ -93,7 +93,7 @@ final class ClientRequests {
     return (int) Math.max(1, Math.min(REQUEST_TIMEOUT_MS, end - client.now()));
   }
 
-  /** Returns the brokers that are not fenced: id, host, port, and why it cannot be reached. */
+  /** Returns a row for each unfenced broker: ID, host, port and connection error, if any. */
   private List<List<Object>> cluster(long end) throws Exception {
     List<List<Object>> rows = new ArrayList<>();
     for (Node node : admin()
@@ -119,8 +119,8 @@ final class ClientRequests {
   }
 
   /**
-   * Returns the quorum as its leader sees it: a row with the id of the leader, then for each voter
-   * its id and how far it has read the leader's log, -1 where it never did.
+   * Describes the quorum. The first row holds the leader ID. Each further row holds a voter's ID
+   * and log end offset, which is -1 if the voter has never fetched.
    */
   private List<List<Object>> quorum(long end) throws Exception {
     QuorumInfo quorum = admin()
@@ -134,9 +134,9 @@ final class ClientRequests {
   }
 
   /**
-   * Creates a topic: name, partitions, replication factor, -1 for the cluster's own, and options
-   * {@code key=value}. Returns its partitions, its factor, its effective min.insync.replicas and
-   * what that comes from.
+   * Creates a topic. The arguments are the name, the partition count, the replication factor (-1
+   * for the cluster default) and {@code key=value} configs. Returns the partition count, the
+   * replication factor, and the effective {@code min.insync.replicas} with its config source.
    */
   private List<Object> create(List<String> arguments, long end) throws Exception {
     String name = arguments.get(0);
@@ -170,7 +170,7 @@ final class ClientRequests {
     return topic;
   }
 
-  /** Errors that are not retriable by their class, but temporary. */
+  /** Marks a temporary error as retriable when Kafka's own exception type is not. */
   private static final class NotYet extends RetriableException {
     private static final long serialVersionUID = 1;
 
@@ -187,7 +187,7 @@ final class ClientRequests {
             .all()
             .get();
       } catch (ExecutionException e) {
-        // An attempt whose answer was lost may have created it.
+        // An earlier attempt may have created the topic even though its response was lost.
         if (!(e.getCause() instanceof TopicExistsException)) {
           throw e;
         }
@@ -196,7 +196,9 @@ final class ClientRequests {
     });
   }
 
-  /** Creates an unused topic of one replica; returns when the successful attempt began. */
+  /**
+   * Creates an unused single-replica topic to test the controllers. Returns the start and end time.
+   */
   private List<Object> control(String name, long end) throws Exception {
     long asked = client.now();
     NewTopic topic = new NewTopic(name, Optional.of(1), Optional.of((short) 1));
@@ -205,7 +207,7 @@ final class ClientRequests {
         create(topic, end);
         return topic;
       } catch (ExecutionException e) {
-        // A controller that has just become active takes every broker for fenced until it reports.
+        // A newly active controller treats each broker as fenced until it sends a heartbeat.
         if (e.getCause() instanceof InvalidReplicationFactorException) {
           throw new NotYet(RehearsalClient.words(e));
         }
@@ -216,8 +218,8 @@ final class ClientRequests {
   }
 
   /**
-   * Asks for a topic as another client, whose options a file has; returns the class and the words
-   * of the exception that it gets, both empty where it gets none.
+   * Describes a topic using the client config in the given file. Returns the class name and message
+   * of the resulting exception, or two empty strings on success.
    */
   private List<Object> refusal(String file, String topic, long end) throws Exception {
     Properties options = RehearsalClient.read(Path.of(file));
@@ -232,7 +234,7 @@ final class ClientRequests {
     }
   }
 
-  /** Commits an offset as a group, and reads it back; returns the offset. */
+  /** Commits a consumer group offset, then reads it back and returns it. */
   private List<Object> group(String topic, long end) throws Exception {
     TopicPartition partition = new TopicPartition(topic, 0);
     Duration timeout = Duration.ofMillis(Math.max(1, end - client.now()));
@@ -247,7 +249,7 @@ final class ClientRequests {
     }
   }
 
-  /** Commits a transaction of one record. */
+  /** Commits a transaction that contains one record. */
   private List<Object> transaction(String topic, long end) {
     long timeout = Math.max(1, end - client.now());
     try (KafkaProducer<Long, Long> producer = new KafkaProducer<>(
@@ -271,7 +273,7 @@ final class ClientRequests {
     return List.of("committed");
   }
 
-  /** Begins to write and read: topics with their numbers of partitions, {@code drill=3}. */
+  /** Starts producing and consuming. Each argument has the form {@code topic=partitionCount}. */
   private synchronized List<List<Object>> begin(List<String> topics) {
     Map<String, String> counts = RehearsalClient.pairs(topics);
     List<TopicPartition> partitions = new ArrayList<>();
@@ -293,7 +295,7 @@ final class ClientRequests {
       } catch (ExecutionException | java.util.concurrent.TimeoutException | RetriableException e) {
         boolean isPassing =
             !(e instanceof ExecutionException) || e.getCause() instanceof RetriableException;
-        // A topic that was just made is not known by every broker yet.
+        // Retry, because a new topic may not have propagated to every broker yet.
         if (!isPassing || client.now() > end) {
           throw e;
         }

@@ -20,15 +20,14 @@ import org.apache.kafka.common.serialization.LongDeserializer;
 import org.apache.kafka.common.serialization.LongSerializer;
 
 /**
- * Writes numbered records to some partitions at a steady rate and reads them. Its events, each with
- * the partition first:
- *
+ * Produces numbered records at a steady rate and consumes them. It prints these events, each with
+ * the partition as the first field:
  * <ul>
- *   <li>{@code sent} number, when
- *   <li>{@code acked} number, when it was sent, when it was acknowledged
- *   <li>{@code failed} number, when it was sent, when the producer gave up, why
- *   <li>{@code read} number, when: by a reader that goes on with the records
- *   <li>{@code found} when it was asked for, when it came: the oldest record, read again and again
+ * <li>{@code sent}: record number, send time
+ * <li>{@code acked}: record number, send time, acknowledgement time
+ * <li>{@code failed}: record number, send time, failure time, error
+ * <li>{@code read}: record number, time at which the tailing consumer received it
+ * <li>{@code found}: request time and response time of a repeated read of the oldest record
  * </ul>
  */
 final class ClientTraffic {
@@ -41,7 +40,7 @@ final class ClientTraffic {
   private final AtomicLong waiting = new AtomicLong();
   private volatile boolean isSending = true;
 
-  /** Begins to write and read; the topics are there. */
+  /** Starts the producer and consumer threads. The topics must already exist. */
   ClientTraffic(RehearsalClient client, Collection<TopicPartition> partitions) {
     this.client = client;
     this.partitions = List.copyOf(partitions);
@@ -62,7 +61,7 @@ final class ClientTraffic {
   }
 
   private void send() {
-    // The producer's own timeout: as an application has it that sets nothing but acks=all.
+    // Keep the default timeouts, like an application that only sets acks=all.
     try (KafkaProducer<Long, Long> producer = new KafkaProducer<>(
         client.options("acks=all", "enable.idempotence=true", "linger.ms=0"),
         new LongSerializer(),
@@ -123,7 +122,7 @@ final class ClientTraffic {
         while (!missing.isEmpty() && client.now() < asked + ROUND_MS) {
           for (ConsumerRecord<Long, Long> each : poll(consumer)) {
             if (missing.remove(partition(each))) {
-              // Each partition is read once in a round.
+              // Read each partition only once per round.
               consumer.pause(List.of(partition(each)));
               client.says("found", partition(each), asked, client.now());
             }
@@ -135,7 +134,7 @@ final class ClientTraffic {
     }
   }
 
-  /** Brokers are killed here: retriable requests are tried again. */
+  /** Polls for records, ignoring the retriable errors that killed brokers cause. */
   private static Iterable<ConsumerRecord<Long, Long>> poll(KafkaConsumer<Long, Long> consumer) {
     try {
       return consumer.poll(POLL);
@@ -144,7 +143,7 @@ final class ClientTraffic {
     }
   }
 
-  /** Stops the producer and waits for its records; returns how many are not acknowledged. */
+  /** Stops the producer and waits for in-flight records. Returns how many are still pending. */
   long stop(long end) throws InterruptedException {
     isSending = false;
     while (waiting.get() > 0 && client.now() < end) {
@@ -154,9 +153,9 @@ final class ClientTraffic {
   }
 
   /**
-   * Reads every partition from its beginning to its present end. Returns for each the numbers that
-   * are there as ranges, {@code 0-17,19}, and what went wrong where it could not be read. One that
-   * cannot be read leaves the others their share of the time.
+   * Reads every partition up to its current end offset. Each result row has the partition, the
+   * record numbers found as ranges (such as {@code 0-17,19-19}) and the read error, if any. The
+   * time is split between partitions, so an unreadable partition cannot use it all.
    */
   List<List<Object>> all(long end) {
     List<List<Object>> rows = new ArrayList<>();

@@ -16,10 +16,12 @@ import org.apache.kafka.common.TopicCollection;
 import org.apache.kafka.common.TopicPartitionInfo;
 
 /**
- * Polls leaders and prints changes: {@code quorum} with when and the id of the leader of the
- * quorum, -1 for none that answers; {@code partition} with when, the partition, the ids of its
- * leader, of its replicas and of those in sync, lists with commas. Not only what changes:
- * {@code followed} with when it was asked, each time that every voter had all of the leader's log.
+ * Polls the quorum and partition leaders, and prints these events:
+ * <ul>
+ * <li>{@code quorum}, on change: time, quorum leader ID (-1 if no leader responds)
+ * <li>{@code partition}, on change: time, partition, leader ID, replica IDs, in-sync replica IDs
+ * <li>{@code followed}, on every poll in which all voters have caught up: request time
+ * </ul>
  */
 final class ClusterWatch {
   private static final int TIMEOUT_MS = 2_000;
@@ -29,20 +31,20 @@ final class ClusterWatch {
   private final Admin admin;
   private final Map<String, Object> last = new ConcurrentHashMap<>();
 
-  /** Watches the quorum. */
+  /** Starts polling the quorum. */
   ClusterWatch(RehearsalClient client, Admin admin) {
     this.client = client;
     this.admin = admin;
     run("drill-quorum", this::seeQuorum);
   }
 
-  /** Watches topics as well. */
+  /** Starts polling the partitions of the given topics. */
   void see(Collection<String> topics) {
     List<String> names = List.copyOf(topics);
     run("drill-topics", () -> seeTopics(names));
   }
 
-  /** What is asked again and again. */
+  /** A query that runs repeatedly. */
   private interface Look {
     void look() throws Exception;
   }
@@ -54,7 +56,7 @@ final class ClusterWatch {
           look.look();
           Thread.sleep(PAUSE_MS);
         } catch (Exception e) {
-          // No answer is no change: brokers are killed here.
+          // Keep the last known state: requests are expected to fail while brokers are down.
           Thread.yield();
         }
       }
@@ -74,7 +76,7 @@ final class ClusterWatch {
         client.says("followed", asked);
       }
     } catch (java.util.concurrent.ExecutionException e) {
-      // No leader.
+      // The quorum has no reachable leader.
     }
     if (isNews("", leader)) {
       client.says("quorum", client.now(), leader);
@@ -111,7 +113,7 @@ final class ClusterWatch {
     return nodes.stream().map(node -> Integer.toString(node.id())).collect(Collectors.joining(","));
   }
 
-  /** Keeps the state of the quorum or a partition; returns whether it has changed. */
+  /** Stores the state of the quorum or a partition, and returns whether it changed. */
   private boolean isNews(String key, Object state) {
     return !state.equals(last.put(key, state));
   }

@@ -3,14 +3,14 @@ package io.github.kafkak3s.brokers.local.child;
 import io.github.kafkak3s.node.ReadinessAgent;
 import java.util.Arrays;
 
-/** Kafka with the agent that tells when its replicas are in sync, in a JVM that loads no agents. */
+/** Runs Kafka together with the readiness agent, without needing {@code -javaagent}. */
 public final class ObservedKafka {
   private ObservedKafka() {}
 
   /**
    * Starts the agent, then Kafka.
    *
-   * @param args the argument of the agent, Kafka's main class and its arguments
+   * @param args the agent's argument, followed by Kafka's main class and its arguments
    */
   public static void main(String[] args) throws Exception {
     ReadinessAgent.premain(args[0]);

@@ -9,17 +9,16 @@ import java.lang.reflect.InvocationTargetException;
 import java.util.Arrays;
 
 /**
- * Runs another main class and ends the whole process as soon as standard input ends. The parent
- * keeps the other end of that pipe open; the kernel closes it when the parent is gone, whatever it
- * died of. So no child outlives its parent, SIGKILL and a crashed JVM included. What the parent
- * writes is what the main class reads from standard input.
+ * Runs another main class and halts the JVM when standard input closes. The parent holds the other
+ * end of the pipe, and the kernel closes it when the parent exits, even after SIGKILL or a crash. A
+ * child therefore never outlives its parent. Input from the parent is forwarded to the main class.
  */
 public final class ParentWatch {
   private static final int BUFFER = 4_096;
 
   private ParentWatch() {}
 
-  /** Runs {@code args[0]}'s main with the other arguments. */
+  /** Runs the main class named by {@code args[0]} with the remaining arguments. */
   public static void main(String[] args) throws Exception {
     InputStream parent = System.in;
     PipedOutputStream words = new PipedOutputStream();
@@ -44,7 +43,7 @@ public final class ParentWatch {
         words.flush();
       }
     } catch (IOException e) {
-      // The pipe is broken: the same as its end.
+      // Treat a broken pipe as end of input.
     }
     Runtime.getRuntime().halt(130);
   }

@@ -15,14 +15,14 @@ import java.util.Map;
 import java.util.Properties;
 
 /**
- * The clients of a rehearsal in one process: a producer, readers and an administrator. It reads
- * requests from standard input and ends with it; what happens and what is answered goes to standard
- * output.
+ * Runs a rehearsal's producer, consumers and admin client in one process. It reads requests from
+ * standard input, writes responses and events to standard output, and exits at end of input.
  *
- * <p>Lines of fields parted by tabs. A request: a number, a timeout in ms, a verb and its
- * arguments; {@link ClientRequests} knows the verbs. Answers: {@code =}, the number and fields,
- * once for each row, and at last {@code .} and the number, or {@code !}, the number and what went
- * wrong. Events have a word of their own: see {@link ClientTraffic} and {@link ClusterWatch}.
+ * <p>Each line consists of tab-separated fields. A request has an ID, a timeout in ms, a verb (see
+ * {@link ClientRequests}) and arguments. A response has one line per row, with {@code =}, the ID
+ * and the fields. It ends with {@code .} and the ID on success, or with {@code !}, the ID and an
+ * error message. Events start with the event name; see {@link ClientTraffic} and {@link
+ * ClusterWatch}.
  */
 public final class RehearsalClient {
   private final Properties options;
@@ -36,18 +36,18 @@ public final class RehearsalClient {
   }
 
   /**
-   * Runs until standard input ends; arguments: a file with the options of a client, and the moment
-   * from which times are counted, in ms of the epoch.
+   * Runs until standard input closes. The arguments are a client config file and the epoch time in
+   * ms that timestamps are relative to.
    */
   public static void main(String[] args) throws IOException {
     PrintStream out = System.out;
-    // Libraries that log to standard output must not get between the lines.
+    // Keep library logging out of the protocol stream on standard output.
     System.setOut(System.err);
     new RehearsalClient(read(Path.of(args[0])), out, Long.parseLong(args[1])).run();
     Runtime.getRuntime().halt(0);
   }
 
-  /** Reads options of a client from a file. */
+  /** Reads a client config file. */
   static Properties read(Path file) throws IOException {
     Properties options = new Properties();
     try (Reader reader = Files.newBufferedReader(file)) {
@@ -81,7 +81,7 @@ public final class RehearsalClient {
     }
   }
 
-  /** Returns class and message of the deepest cause with a message. */
+  /** Returns the class name and message of an exception, unwrapping {@code ExecutionException}. */
   static String words(Throwable thrown) {
     Throwable cause = thrown;
     while (cause instanceof java.util.concurrent.ExecutionException && cause.getCause() != null) {
@@ -99,7 +99,7 @@ public final class RehearsalClient {
     thread.start();
   }
 
-  /** Returns the ms since the moment from which times are counted. */
+  /** Returns the milliseconds elapsed since the rehearsal's start time. */
   long now() {
     return (System.nanoTime() - begin) / 1_000_000;
   }
@@ -116,7 +116,7 @@ public final class RehearsalClient {
     }
   }
 
-  /** Returns the options of a client, {@code key=value} on top. */
+  /** Returns the client config with the given {@code key=value} overrides applied. */
   Properties options(String... more) {
     Properties all = new Properties();
     all.putAll(options);
@@ -124,7 +124,7 @@ public final class RehearsalClient {
     return all;
   }
 
-  /** Reads texts {@code key=value}, and keeps their order. */
+  /** Parses {@code key=value} strings into a map, preserving their order. */
   static Map<String, String> pairs(List<String> texts) {
     Map<String, String> pairs = new LinkedHashMap<>();
     for (String each : texts) {

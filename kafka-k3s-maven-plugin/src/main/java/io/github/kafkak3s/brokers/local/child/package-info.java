@@ -1,5 +1,5 @@
 /**
- * What runs in child processes, on the class path of a Kafka release: it uses nothing but Java and
- * Kafka's clients, none of which is on the class path of the build.
+ * Code that runs in child processes on the class path of a Kafka release. It depends only on the
+ * JDK and on Kafka's client library, which is not on the plugin's class path.
  */
 package io.github.kafkak3s.brokers.local.child;

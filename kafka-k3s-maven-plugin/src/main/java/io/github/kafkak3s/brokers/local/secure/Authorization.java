@@ -11,12 +11,12 @@ import java.util.Set;
 import javax.security.auth.x500.X500Principal;
 
 /**
- * The authorization of a node: authorizer and super users ({@code StandardAuthorizer}).
+ * The authorizer and super user settings of a Kafka node ({@code StandardAuthorizer}).
  *
- * @param authorizer the node's authorizer
+ * @param authorizer the Kafka node's authorizer settings
  */
 record Authorization(Authorizer authorizer) {
-  /** The name of the brokers if the bundle gives none. */
+  /** The brokers' principal name if the bundle does not specify one. */
   static final String BROKER = "kafka-k3s-broker";
 
   private static final String ANONYMOUS = Authorizer.ANONYMOUS.substring(USER.length());
@@ -34,7 +34,7 @@ record Authorization(Authorizer authorizer) {
     return authorizer.superUsers().orElse(List.of());
   }
 
-  /** Returns the names of those that are written, {@code User:} cut off, in order. */
+  /** Returns the configured super users in order, without the {@code User:} prefix. */
   List<String> superUsers() {
     return written().stream()
         .filter(user -> user.startsWith(USER))
@@ -42,12 +42,14 @@ record Authorization(Authorizer authorizer) {
         .toList();
   }
 
-  /** Returns the names that a node's certificate may have so that the other nodes authorize it. */
+  /** Returns the certificate principal names that the other Kafka nodes would authorize. */
   List<String> peers() {
     return authorizer.superUsers().isPresent() ? superUsers() : List.of(BROKER);
   }
 
-  /** Returns the principal of nodes at a listener: the user written, or a likely one. */
+  /**
+   * Returns the user name that Kafka nodes use on a listener: the configured name, or a best guess.
+   */
   String peer(ListenerSecurity listener, String mechanism) {
     return listener
         .jaas(mechanism)
@@ -59,11 +61,11 @@ record Authorization(Authorizer authorizer) {
   }
 
   /**
-   * Makes this run's own client a super user.
+   * Makes the test client a super user.
    *
-   * @param listeners the listeners of the node
-   * @param certificate the subject of its certificate, if it has one
-   * @param forClients the listeners by which the client may come, at any node
+   * @param listeners the Kafka node's listeners
+   * @param certificate the subject of the Kafka node's certificate, if it has one
+   * @param forClients the listeners of all brokers that the client may connect to
    */
   void admit(
       List<ListenerSecurity> listeners,
@@ -90,8 +92,9 @@ record Authorization(Authorizer authorizer) {
   }
 
   /**
-   * Anonymous clients become super users only if no listener authenticates clients, and not if the
-   * nodes are anonymous too: that may be the fault to find.
+   * Returns whether anonymous clients may become super users. This requires that no client listener
+   * authenticates and that the Kafka nodes do, since anonymous nodes may be the misconfiguration to
+   * detect.
    */
   private static boolean mayAllowAnonymous(
       List<ListenerSecurity> listeners, List<ListenerSecurity> forClients) {
@@ -115,7 +118,7 @@ record Authorization(Authorizer authorizer) {
   }
 
   /**
-   * Returns whether a client with test credentials is authenticated at a listener, but has no ACL.
+   * Returns whether a test client can authenticate on a listener but is denied for lack of an ACL.
    */
   boolean shutsOut(ListenerSecurity listener, String client) {
     Optional<String> principal = principal(listener, client);
@@ -126,7 +129,9 @@ record Authorization(Authorizer authorizer) {
         && !superUsers().contains(principal.get());
   }
 
-  /** Returns the principal of a client; empty if no test certificate is accepted. */
+  /**
+   * Returns a client's principal name, or empty if the mapping rules accept no test certificate.
+   */
   private static Optional<String> principal(ListenerSecurity listener, String client) {
     if (listener.isSasl()) {
       return Optional.of(client);

@@ -17,15 +17,15 @@ import java.util.Optional;
 import java.util.function.UnaryOperator;
 import javax.security.auth.x500.X500Principal;
 
-/** Writes the options of test clients, also of those that brokers must reject. */
+/** Writes config files for test clients, including clients that the brokers must reject. */
 record Clients(Authority authority, UnaryOperator<String> passwords, SecretFiles files) {
-  /** Writes those of a client that is let in. */
+  /** Writes the config file for a client with valid credentials. */
   Path accepted(ListenerSecurity listener, String user, String bootstrap)
       throws IOException, GeneralSecurityException {
     return write(listener, user, user, bootstrap, authority, passwords.apply(user));
   }
 
-  /** Writes those of a declared user, to a file of its name. */
+  /** Writes the Java, librdkafka and Spring config files for a declared user. */
   void declared(ListenerSecurity listener, String user, String bootstrap)
       throws IOException, GeneralSecurityException {
     Map<String, String> options =
@@ -36,7 +36,7 @@ record Clients(Authority authority, UnaryOperator<String> passwords, SecretFiles
     files.write(user + ".spring.properties", client.spring());
   }
 
-  /** Writes those of the clients that a listener must reject. */
+  /** Writes config files for the clients that a listener must reject. */
   List<RefusedClient> refused(ListenerSecurity listener, String bootstrap)
       throws IOException, GeneralSecurityException {
     List<RefusedClient> refused = new ArrayList<>();
@@ -49,7 +49,7 @@ record Clients(Authority authority, UnaryOperator<String> passwords, SecretFiles
     if (listener.asksForCertificate()) {
       Path file = write(listener, "foreign", client, bootstrap, authority.another(), "");
       refused.add(new RefusedClient(
-          "a certificate of another authority",
+          "a certificate from an untrusted CA",
           listener.name(),
           file,
           "SslAuthenticationException"));
@@ -75,7 +75,7 @@ record Clients(Authority authority, UnaryOperator<String> passwords, SecretFiles
     return files.write(name, PropertiesText.write(options));
   }
 
-  /** Returns all options of a client: it needs no other file. */
+  /** Returns a self-contained client config that references no other file. */
   private Map<String, String> options(
       ListenerSecurity listener, String user, String bootstrap, Authority issuer, String password)
       throws IOException, GeneralSecurityException {

@@ -17,33 +17,38 @@ import java.util.Locale;
 import java.util.Optional;
 
 /**
- * A listener with its security options. A broker has the controllers' as well, which it does not
- * serve but calls.
+ * A listener and its security settings. This also covers a broker's controller listener, which the
+ * broker only uses as a client.
  *
- * @param name its name in upper case
- * @param protocol its security protocol; empty where no map names it
- * @param use who connects to it
- * @param options the options of its node
+ * @param name the listener name in upper case
+ * @param protocol the security protocol; empty if the protocol map has no entry for the listener
+ * @param use the kind of peer that connects to the listener
+ * @param options the Kafka node's config
  */
 record ListenerSecurity(
     String name, Optional<SecurityProtocol> protocol, Use use, Options options) {
-  /** Who connects to a listener. */
+  /** The kind of peer that connects to a listener. */
   enum Use {
-    /** Controllers, and brokers that call them. */
+    /** The controller listener, used by controllers and by brokers that connect to them. */
     CONTROLLERS,
-    /** Brokers, and clients. */
+    /** The inter-broker listener, which clients may also use. */
     BROKERS,
-    /** Clients alone. */
+    /** A listener used only by clients. */
     CLIENTS
   }
 
-  /** The mechanisms that there are test credentials for. */
+  /** The SASL mechanisms for which test credentials can be created. */
   private static final List<String> KNOWN = List.of("PLAIN", "SCRAM-SHA-256", "SCRAM-SHA-512");
 
-  /** The mechanism of tokens: here they have no signature, and no provider is asked. */
+  /**
+   * The SASL mechanism for OAuth tokens. Local tokens are unsigned, and no provider is contacted.
+   */
   static final String TOKENS = "OAUTHBEARER";
 
-  /** Returns the listeners of a node: those that it serves in their order, then what it calls. */
+  /**
+   * Returns a Kafka node's own listeners in order, followed by the controller listeners it uses as
+   * a client.
+   */
   static List<ListenerSecurity> of(KafkaNode node) {
     Options options = node.effective();
     List<ListenerSecurity> listeners = new ArrayList<>();
@@ -67,17 +72,17 @@ record ListenerSecurity(
     return List.copyOf(listeners);
   }
 
-  /** Returns the prefix of this listener's own options. */
+  /** Returns the prefix of listener-specific config properties. */
   String prefix() {
     return ListenerOption.prefix(name);
   }
 
-  /** Returns an option as this listener has it. */
+  /** Returns a config property as it applies to this listener. */
   Optional<NodeOption> option(String option) {
     return options.ofListener(name, option);
   }
 
-  /** Returns an option of this listener; Kafka's default where it is unknown. */
+  /** Returns a property's value for this listener, or Kafka's default if the value is unknown. */
   private String value(String option) {
     return option(option)
         .flatMap(NodeOption::value)
@@ -85,22 +90,22 @@ record ListenerSecurity(
         .trim();
   }
 
-  /** Returns whether it uses TLS. */
+  /** Returns whether the listener uses TLS. */
   boolean isTls() {
     return protocol.filter(SecurityProtocol::isEncrypted).isPresent();
   }
 
-  /** Returns whether clients authenticate by SASL. */
+  /** Returns whether clients authenticate with SASL. */
   boolean isSasl() {
     return protocol.filter(SecurityProtocol::isSasl).isPresent();
   }
 
-  /** Returns whether clients may authenticate by a certificate. */
+  /** Returns whether clients can authenticate with a certificate. */
   boolean isByCertificate() {
     return asksForCertificate() || certificate() == ClientCertificate.REQUESTED;
   }
 
-  /** Returns whether clients need a certificate. */
+  /** Returns whether a client certificate is required. */
   boolean asksForCertificate() {
     return certificate() == ClientCertificate.REQUIRED;
   }
@@ -116,12 +121,12 @@ record ListenerSecurity(
     return isSasl() || isByCertificate();
   }
 
-  /** Returns how the rules of this listener name the subject of a certificate. */
+  /** Returns the listener's {@code ssl.principal.mapping.rules}. */
   PrincipalRules rules() {
     return new PrincipalRules(value("ssl.principal.mapping.rules"));
   }
 
-  /** Returns the SASL mechanisms, in upper case. */
+  /** Returns the enabled SASL mechanisms, in upper case. */
   List<String> mechanisms() {
     String given = value("sasl.enabled.mechanisms");
     return CommaList.split(given).stream()
@@ -130,7 +135,7 @@ record ListenerSecurity(
         .toList();
   }
 
-  /** Returns those of the mechanisms that there are test credentials for. */
+  /** Returns the enabled SASL mechanisms for which test credentials can be created. */
   List<String> supported() {
     return mechanisms().stream().filter(this::isSupported).toList();
   }
@@ -145,7 +150,7 @@ record ListenerSecurity(
         && options.withImageDefaults(own + "login.callback.handler.class").isEmpty();
   }
 
-  /** Returns the SASL mechanism between nodes here; empty where there is none. */
+  /** Returns the SASL mechanism that Kafka nodes use on this listener, if any. */
   Optional<String> peersMechanism() {
     String option = peersOption();
     return isSasl() && use != Use.CLIENTS
@@ -153,7 +158,7 @@ record ListenerSecurity(
         : Optional.empty();
   }
 
-  /** Returns the place of that mechanism's option. */
+  /** Returns the source location of the property named by {@link #peersOption}. */
   Place peersPlace() {
     return options
         .withDefaults(peersOption())
@@ -161,7 +166,7 @@ record ListenerSecurity(
         .orElse(options.placeOfAbsent());
   }
 
-  /** Returns the option that sets that mechanism. */
+  /** Returns the name of the property that sets the SASL mechanism between Kafka nodes. */
   String peersOption() {
     return use == Use.CONTROLLERS
         ? "sasl.mechanism.controller.protocol"
@@ -169,19 +174,19 @@ record ListenerSecurity(
   }
 
   /**
-   * Returns whether it is left out here: only clients use it, by mechanisms without test
-   * credentials.
+   * Returns whether the listener is omitted locally, because it is a client listener and none of
+   * its SASL mechanisms has test credentials.
    */
   boolean isLeftOut() {
     return use == Use.CLIENTS && isSasl() && supported().isEmpty();
   }
 
-  /** Returns the name of the option with the login module of a mechanism. */
+  /** Returns the name of the {@code sasl.jaas.config} property for a mechanism. */
   String jaasOption(String mechanism) {
     return prefix() + mechanism.toLowerCase(Locale.ROOT) + ".sasl.jaas.config";
   }
 
-  /** Returns what the login module of a mechanism is given. */
+  /** Returns the user names in the JAAS config for a mechanism. */
   LoginModules jaas(String mechanism) {
     return LoginModules.parse(options
         .withImageDefaults(jaasOption(mechanism))

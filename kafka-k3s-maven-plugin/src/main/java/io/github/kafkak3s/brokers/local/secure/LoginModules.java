@@ -9,16 +9,15 @@ import java.util.Optional;
 import java.util.function.UnaryOperator;
 
 /**
- * The names in the options of a login module ({@code sasl.jaas.config}); passwords are not kept.
+ * The user names in a {@code sasl.jaas.config} value. Passwords are not stored.
  *
- * @param username the user of the node itself; empty if there is none, or its name is not written
- *     here
- * @param users those who may log in, {@code user_alice="…"} of the PLAIN module
+ * @param username the Kafka node's own user; empty if absent or not given literally
+ * @param users the users that the PLAIN module accepts, from entries like {@code user_alice="…"}
  */
 record LoginModules(Optional<String> username, List<String> users) {
   private static final String USER = "user_";
 
-  /** Reads the names out of a text, whose passwords may be placeholders. */
+  /** Parses the user names from a JAAS config, whose passwords may be placeholders. */
   static LoginModules parse(String text) {
     Optional<Module> module = JaasText.option(text).stream()
         .flatMap(jaas -> jaas.sections().get(0).modules().stream())
@@ -33,9 +32,9 @@ record LoginModules(Optional<String> username, List<String> users) {
   }
 
   /**
-   * Writes the option.
+   * Returns the {@code sasl.jaas.config} value for a mechanism.
    *
-   * @param password the password of a user, or a reference to it
+   * @param password maps a user name to a password or a config provider reference
    */
   String text(String mechanism, UnaryOperator<String> password) {
     Map<String, String> options = new LinkedHashMap<>();

@@ -11,16 +11,20 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * Keeps {@code config.providers} of a node working, and adds the one that reads test credentials
- * (KIP-297, KIP-421). Files of the bundle are on this machine too; what would be read from others
- * is emptied where nothing here uses it, since a provider that finds no file ends the whole broker.
+ * Adapts a Kafka node's {@code config.providers} for local use and adds the provider that reads
+ * test credentials (KIP-297, KIP-421).
+ *
+ * <p>Files from the bundle exist locally. Unused properties that reference any other file are
+ * cleared, because a missing provider file makes the broker exit.
  */
 record Providers(KafkaNode node, ReplacedOptions replaced, SecretFiles files) {
   private static final String LIST = "config.providers";
   private static final String PACKAGE = "org.apache.kafka.common.config.provider.";
   private static final String WHY = "its files are not on this machine";
 
-  /** Replaces references to files that are not here, and the providers; called last. */
+  /**
+   * Rewrites the providers and any references to missing files. Must run after all other overrides.
+   */
   void replace(List<ListenerSecurity> leftOut) throws LocalException {
     List<String> all = node.effective().list(LIST).orElse(List.of());
     for (NodeOption fact : node.effective().all()) {
@@ -48,7 +52,7 @@ record Providers(KafkaNode node, ReplacedOptions replaced, SecretFiles files) {
           LIST,
           list,
           list,
-          "test credentials are read by a provider of their own, and only Kafka's own are here");
+          "test credentials need an extra provider, and only Kafka's providers are available");
     }
   }
 
@@ -75,7 +79,7 @@ record Providers(KafkaNode node, ReplacedOptions replaced, SecretFiles files) {
     }
   }
 
-  /** Returns whether a provider can read on this machine what a reference names. */
+  /** Returns whether a config provider can resolve a reference locally. */
   private boolean isHere(Reference reference) {
     String path = reference.name().substring(0, Math.max(0, reference.name().lastIndexOf(':')));
     return switch (classOf(reference.provider()).replace(PACKAGE, "")) {

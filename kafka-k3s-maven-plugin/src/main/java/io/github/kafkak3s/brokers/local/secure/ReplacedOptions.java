@@ -11,7 +11,10 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 
-/** The options of one node that get another value, in order; each is reported without secrets. */
+/**
+ * The security properties overridden for one Kafka node, in order. Each override is reported with
+ * secrets masked.
+ */
 final class ReplacedOptions {
   private final KafkaNode node;
   private final LocalChanges replacements;
@@ -23,9 +26,9 @@ final class ReplacedOptions {
   }
 
   /**
-   * Replaces an option.
+   * Overrides a config property.
    *
-   * @param to what the report says of the new value
+   * @param to the description of the new value to show in the report
    */
   void put(String option, String value, String to, String why) {
     values.put(option, value);

@@ -15,7 +15,7 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 
-/** The SCRAM users that the format step must add (KIP-900), by mechanism. */
+/** Collects the SCRAM users that the format step must create (KIP-900), by mechanism. */
 final class ScramUsers {
   private static final String UNKNOWN = "<unknown>";
   private static final Pattern ADDED =
@@ -29,7 +29,7 @@ final class ScramUsers {
   }
 
   /**
-   * Adds those of a listener: the users of the bundle's format step, and the clients of this run.
+   * Adds a listener's SCRAM users: the users from the bundle's format step and the test clients.
    */
   void add(KafkaNode node, ListenerSecurity listener) {
     for (String mechanism : listener.isSasl() ? listener.supported() : List.<String>of()) {
@@ -37,7 +37,8 @@ final class ScramUsers {
         Set<String> all = users.computeIfAbsent(mechanism, key -> new LinkedHashSet<>());
         all.addAll(writtenBy(node).getOrDefault(mechanism, Set.of()));
         boolean isPeers = listener.peersMechanism().filter(mechanism::equals).isPresent();
-        // Without them the brokers could not authenticate, here as in the cluster.
+        // Brokers need this user to authenticate to each other, both locally and in the real
+        // cluster.
         if (isPeers && mayAddMore(node)) {
           all.add(new Authorization(node.effective()).peer(listener, mechanism));
         }
@@ -47,7 +48,7 @@ final class ScramUsers {
     }
   }
 
-  /** Returns the users that the format step of a node names, by mechanism. */
+  /** Returns the SCRAM users in a Kafka node's format command, by mechanism. */
   private static Map<String, Set<String>> writtenBy(KafkaNode node) {
     Map<String, Set<String>> written = new TreeMap<>();
     for (String word : node.format().arguments()) {
@@ -61,7 +62,9 @@ final class ScramUsers {
     return written;
   }
 
-  /** Returns whether users may be added that the format step does not name. */
+  /**
+   * Returns whether the bundle may create SCRAM users that are not visible in the format command.
+   */
   private boolean mayAddMore(KafkaNode node) {
     FormatCommand format = node.format();
     return format.by() == FormatCommand.By.UNKNOWN
@@ -71,7 +74,7 @@ final class ScramUsers {
         || bundle.hasScriptWith("kafka-configs", "SCRAM-");
   }
 
-  /** Returns the words of {@code kafka-storage format} that add them. */
+  /** Returns the {@code --add-scram} arguments for {@code kafka-storage format}. */
   List<String> words(UnaryOperator<String> passwords) {
     List<String> words = new ArrayList<>();
     users.forEach((mechanism, names) -> names.forEach(name -> {
@@ -81,12 +84,12 @@ final class ScramUsers {
     return words;
   }
 
-  /** Returns who is added, for people. */
+  /** Returns a human-readable list of the added users. */
   String displayName() {
     return shown(users);
   }
 
-  /** Returns the users that the format step of a node names, for a message. */
+  /** Returns a human-readable list of the SCRAM users in a Kafka node's format command. */
   static String shownOf(KafkaNode node) {
     return shown(writtenBy(node));
   }
@@ -97,7 +100,7 @@ final class ScramUsers {
         .collect(Collectors.joining(" and "));
   }
 
-  /** Returns words of {@code kafka-storage format} without {@code --add-scram} and its values. */
+  /** Removes {@code --add-scram} and its values from {@code kafka-storage format} arguments. */
   static List<String> without(List<String> words) {
     List<String> others = new ArrayList<>();
     for (int i = 0; i < words.size(); i++) {

@@ -7,19 +7,19 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 
 /**
- * A directory of secrets that only the owner may read, each in a file of its own. A properties file
- * names them by a config provider and so holds none itself (KIP-421).
+ * An owner-only directory with one file per secret. Properties files reference the secrets through
+ * a config provider (KIP-421), so they contain no secrets themselves.
  */
 record SecretFiles(Path path) {
-  /** The name of the config provider that reads them. */
+  /** The name of the config provider that reads the secret files. */
   static final String PROVIDER = "testcredentials";
 
-  /** Prepares a directory that is made with its first file. */
+  /** Makes the path absolute. The directory is created when the first file is written. */
   SecretFiles {
     path = path.toAbsolutePath();
   }
 
-  /** Writes a file, if it is not there yet. */
+  /** Writes a binary file unless it already exists. */
   Path write(String name, byte[] content) throws IOException {
     PrivateDirectory directory = PrivateDirectory.at(path);
     if (!Files.exists(directory.file(name))) {
@@ -28,18 +28,18 @@ record SecretFiles(Path path) {
     return directory.file(name);
   }
 
-  /** Writes a file, if it is not there yet. */
+  /** Writes a text file unless it already exists. */
   Path write(String name, String content) throws IOException {
     return write(name, content.getBytes(StandardCharsets.UTF_8));
   }
 
-  /** Writes a file, if it is not there yet, and returns what stands for its text in an option. */
+  /** Writes a file unless it already exists, and returns a config provider reference to it. */
   String reference(String name, String content) throws IOException {
     write(name, content);
     return "${" + PROVIDER + ":" + path + ":" + name + "}";
   }
 
-  /** Returns whether a value has a reference to one of them in it. */
+  /** Returns whether a config value references a secret file. */
   static boolean isReference(String value) {
     return value.contains("${" + PROVIDER + ":");
   }

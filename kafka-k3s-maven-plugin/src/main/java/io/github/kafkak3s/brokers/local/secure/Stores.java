@@ -14,10 +14,10 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /**
- * Puts a test key and certificates in place of those that the options of one node name, in the same
- * form: PEM in the options themselves, a PEM file, or a store with a password.
+ * Replaces a Kafka node's keys and certificates with test versions. The format is preserved: inline
+ * PEM, a PEM file or a password-protected store.
  *
- * @param password opens every one of them
+ * @param password the password for all keys and stores
  */
 record Stores(
     Options options,
@@ -37,16 +37,16 @@ record Stores(
   private static final String WHY =
       "keys and certificates come from Secrets that are not in the bundle";
 
-  /** Returns whether a node asks for any. */
+  /** Returns whether a Kafka node needs a key store or trust store. */
   static boolean areNeeded(Options options, List<ListenerSecurity> listeners) {
     return listeners.stream().anyMatch(ListenerSecurity::isTls)
         || options.all().stream().anyMatch(fact -> OPTION.matcher(fact.name()).matches());
   }
 
   /**
-   * Replaces all that is written, and gives a trust store to listeners that have none.
+   * Replaces all configured stores, and adds a trust store to TLS listeners that lack one.
    *
-   * @param isByImage whether the image may make key stores that no option shows
+   * @param isByImage whether the image may create key stores that do not appear in the config
    */
   void replace(List<ListenerSecurity> listeners, boolean isByImage)
       throws GeneralSecurityException, IOException {
@@ -95,7 +95,7 @@ record Stores(
       case "truststore.location" ->
         trustFile(prefix, has(prefix, TRUST + "password") ? PKCS12 : PEM);
       default -> {
-        // The type goes with the location.
+        // The store type is set together with the location.
       }
     }
   }
@@ -137,7 +137,7 @@ record Stores(
     return has(prefix, "ssl.key.password");
   }
 
-  /** Returns whether a listener has an option, be it its own or that of the node. */
+  /** Returns whether a property is set for the listener or for the whole Kafka node. */
   private boolean has(String prefix, String option) {
     return options.all().stream()
         .map(NodeOption::name)
@@ -146,7 +146,7 @@ record Stores(
         .anyMatch(name -> name.equals(option) || name.equals(prefix + option));
   }
 
-  /** Returns Kafka's name of an option that images have a variable of their own for. */
+  /** Maps an image-specific property name to Kafka's name, such as filename to location. */
   private static String ofKafka(String option) {
     return option.replace("filename", "location").replace("credentials", "password");
   }
@@ -158,7 +158,10 @@ record Stores(
         .isPresent();
   }
 
-  /** Returns the type of a store, {@code listener.name.client.ssl.keystore.}; Kafka's default. */
+  /**
+   * Returns the store type for a prefix such as {@code listener.name.client.ssl.keystore.}, or
+   * Kafka's default.
+   */
   private String type(String store) {
     return options
         .withImageDefaults(store + "type")

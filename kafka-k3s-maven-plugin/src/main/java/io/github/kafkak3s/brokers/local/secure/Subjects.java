@@ -9,22 +9,23 @@ import java.util.Optional;
 import java.util.stream.Stream;
 import javax.security.auth.x500.X500Principal;
 
-/** The subject of a node's certificate. */
+/** Chooses the subject for a Kafka node's test certificate. */
 record Subjects(ManifestModel bundle) {
   /**
-   * Whose name it is.
+   * A certificate subject and the reason for choosing it.
    *
-   * @param name the name
-   * @param why how it was found
+   * @param name the distinguished name
+   * @param why the reason, for the report
    */
   record Subject(X500Principal name, String why) {}
 
   /**
-   * Returns the subject of a node's certificate: that of the bundle's own Certificate, else one by
-   * which it is a super user, else one that the mapping rules take.
+   * Returns the subject for a Kafka node's certificate. In order of preference, this is the subject
+   * of the bundle's Certificate, a subject that maps to a super user, or any subject that the
+   * mapping rules accept.
    *
-   * @param listeners the node's listeners
-   * @param superUsers the names of super users; none where there is no authorizer
+   * @param listeners the Kafka node's listeners
+   * @param superUsers the super user names; empty if no authorizer is configured
    */
   Subject of(KafkaNode node, List<ListenerSecurity> listeners, List<String> superUsers) {
     Optional<Subject> written = written(node);
@@ -49,7 +50,7 @@ record Subjects(ManifestModel bundle) {
       }
       Optional<X500Principal> subject = rules.subjectWith(Authorization.BROKER);
       if (subject.isPresent()) {
-        return new Subject(subject.get(), "assumed: ssl.principal.mapping.rules take it");
+        return new Subject(subject.get(), "assumed: ssl.principal.mapping.rules accept it");
       }
     }
     return new Subject(

@@ -30,33 +30,33 @@ import java.util.stream.Stream;
 import javax.security.auth.x500.X500Principal;
 
 /**
- * The certificates and passwords of one run, in place of the Secrets that the bundle names.
- * Protocols, mechanisms, mapping rules, authorizer and user names stay as the bundle says. Not
+ * Creates the certificates and passwords that replace the bundle's Secrets in a local run.
+ * Protocols, mechanisms, mapping rules, the authorizer and user names are kept from the bundle. Not
  * thread-safe.
  */
 public final class TestCredentials implements AutoCloseable {
-  /** The user, and common name, of a super user's client. */
+  /** The user name and certificate common name of the super user test client. */
   public static final String CLIENT = "kafka-k3s-client";
 
-  /** The user, and common name, of an authenticated client without ACLs. */
+  /** The user name and certificate common name of an authenticated test client without ACLs. */
   public static final String UNAUTHORIZED = "kafka-k3s-unauthorized";
 
-  /** How a state names authentication by certificate. */
+  /** The name for certificate authentication in the provisioner's state file. */
   public static final String BY_CERTIFICATE = "mutual-tls";
 
   private static final String NOT_HERE = "passwords come from Secrets that are not in the bundle";
 
-  /** Kafka's validator for development. */
+  /** Kafka's development-only validator for unsigned OAuth tokens. */
   private static final String UNSIGNED = "org.apache.kafka.common.security.oauthbearer.internals"
       + ".unsecured.OAuthBearerUnsecuredValidatorCallbackHandler";
 
-  /** Options that may name a class of the bundle's own, which is not among Kafka's jars. */
+  /** Properties that may name a custom class that is not in Kafka's jars. */
   private static final List<String> CLASSES =
       List.of("authorizer.class.name", "principal.builder.class", "ssl.engine.factory.class");
 
   private final List<KafkaNode> nodes;
 
-  /** A user has the same password at every listener. */
+  /** Passwords by user name. A user has the same password on every listener. */
   private final Map<String, String> passwords = new LinkedHashMap<>();
 
   private final Subjects subjects;
@@ -81,11 +81,11 @@ public final class TestCredentials implements AutoCloseable {
   }
 
   /**
-   * Reads the security options of the nodes; writes nothing.
+   * Reads the security settings of the Kafka nodes, without writing any file.
    *
-   * @param nodes those that are run here
-   * @param directory where the files of clients will be: made when first needed, removed in the end
-   * @throws LocalException where nodes cannot authenticate to each other here
+   * @param nodes the Kafka nodes that run locally
+   * @param directory the directory for client files; created on demand and deleted on close
+   * @throws LocalException if the Kafka nodes cannot authenticate to each other locally
    */
   public static TestCredentials of(ManifestModel bundle, List<KafkaNode> nodes, Path directory)
       throws LocalException {
@@ -130,7 +130,7 @@ public final class TestCredentials implements AutoCloseable {
     }
   }
 
-  /** Returns whether a listener is left out of the pod's configuration. */
+  /** Returns whether a listener is omitted from the local configuration. */
   public boolean isLeftOut(String listener) {
     return forClients(listener).filter(ListenerSecurity::isLeftOut).isPresent();
   }
@@ -149,7 +149,7 @@ public final class TestCredentials implements AutoCloseable {
     return Optional.ofNullable(forClients.get(listener.toUpperCase(Locale.ROOT)));
   }
 
-  /** Returns a sentence for each listener of which something is not tried. */
+  /** Describes each listener that has SASL mechanisms that cannot be tested locally. */
   public List<String> leftOut() {
     List<String> sentences = new ArrayList<>();
     for (ListenerSecurity listener : forClients.values()) {
@@ -165,13 +165,13 @@ public final class TestCredentials implements AutoCloseable {
   }
 
   /**
-   * Makes the credentials of a pod and returns the options that differ from the bundle, in order;
-   * none of them holds a secret itself.
+   * Creates a pod's credentials and returns the resulting config overrides, in order. The overrides
+   * contain only references to secrets.
    *
-   * @param node the pod's node
-   * @param names the host names by which it is reached
-   * @param addresses the IP addresses by which it is reached
-   * @param directory where its secrets will be: not there yet, removed in the end
+   * @param node the Kafka node that the pod runs
+   * @param names the pod's host names
+   * @param addresses the pod's IP addresses
+   * @param directory a new directory for the pod's secrets, deleted on close
    */
   public Map<String, String> write(
       KafkaNode node, Collection<String> names, Collection<String> addresses, Path directory)
@@ -187,7 +187,7 @@ public final class TestCredentials implements AutoCloseable {
         Identity identity = certify(node, listeners, names, addresses);
         subject = Optional.of(identity.chain().get(0).getSubjectX500Principal());
         String password = password("the stores of " + node.podName());
-        // Bitnami's image makes options of a kind of its own, and files of its own.
+        // Bitnami's image generates its own TLS properties and files.
         new Stores(options, replaced, files, password, identity, authority().certificate())
             .replace(listeners, node.image() == KafkaImage.BITNAMI);
       }
@@ -205,7 +205,7 @@ public final class TestCredentials implements AutoCloseable {
     });
   }
 
-  /** Makes secrets and writes them. */
+  /** An operation that creates and writes secrets. */
   private interface Writing<T> {
     T run() throws IOException, GeneralSecurityException, LocalException;
   }
@@ -233,7 +233,10 @@ public final class TestCredentials implements AutoCloseable {
     return authority;
   }
 
-  /** Of the suites of TLS 1.2 the name says which keys they take; those of 1.3 take any. */
+  /**
+   * Returns whether the cipher suites require RSA keys. TLS 1.2 suite names include the key type,
+   * while TLS 1.3 suites accept any key.
+   */
   private static boolean needsRsa(KafkaNode node) {
     return node.effective().all().stream()
         .filter(fact -> fact.name().endsWith("ssl.cipher.suites"))
@@ -263,7 +266,7 @@ public final class TestCredentials implements AutoCloseable {
     return authority().issue(subject.name(), names, addresses);
   }
 
-  /** Replaces the login modules of a listener by ones with test passwords. */
+  /** Replaces a listener's JAAS configs with versions that use test passwords. */
   private void logins(
       KafkaNode node, ListenerSecurity listener, ReplacedOptions replaced, SecretFiles files)
       throws IOException {
@@ -279,7 +282,7 @@ public final class TestCredentials implements AutoCloseable {
     for (String mechanism : supported) {
       boolean isWritten =
           node.effective().withImageDefaults(listener.jaasOption(mechanism)).isPresent();
-      // Without either, Kafka refuses to start, here as there.
+      // With neither JAAS source, Kafka fails to start, both locally and in the real cluster.
       if (isWritten || mayHaveJaasFile(node)) {
         LoginModules jaas = jaas(listener, mechanism);
         Set<String> users = new LinkedHashSet<>(jaas.users());
@@ -287,7 +290,7 @@ public final class TestCredentials implements AutoCloseable {
         Map<String, String> references = new LinkedHashMap<>();
         for (String user : users) {
           String password = password(user);
-          // A user's name may be no file's.
+          // Number the files, because a user name may not be a valid file name.
           int number = List.copyOf(passwords.keySet()).indexOf(user);
           references.put(user, files.reference("password-" + number, password));
         }
@@ -319,7 +322,7 @@ public final class TestCredentials implements AutoCloseable {
     if (mechanism.equals("PLAIN")) {
       users.addAll(written.users());
       if (users.isEmpty()) {
-        // Its options are unknown: nodes are assumed to be authorized.
+        // The JAAS config is unknown, so assume that it accepts the Kafka nodes' user.
         username.ifPresent(users::add);
       }
       if (listener.use() != ListenerSecurity.Use.CONTROLLERS) {
@@ -330,7 +333,7 @@ public final class TestCredentials implements AutoCloseable {
     return new LoginModules(username, List.copyOf(users));
   }
 
-  /** A file with login modules may be named to the JVM, or written by the image. */
+  /** Returns whether a JAAS file might be passed to the JVM or generated by the image. */
   private static boolean mayHaveJaasFile(KafkaNode node) {
     return node.image() == KafkaImage.BITNAMI
         || !node.environment().complete()
@@ -342,14 +345,15 @@ public final class TestCredentials implements AutoCloseable {
   }
 
   /**
-   * Returns the words after {@code kafka-storage format} with the test users in place of the
-   * bundle's {@code --add-scram}; in a file, since every user of the machine sees command lines.
+   * Returns the {@code kafka-storage format} arguments with the bundle's {@code --add-scram} users
+   * replaced by test users. These are passed in a file, because command lines are visible to all OS
+   * users.
    */
   public List<String> formatWords(KafkaNode node, List<String> words) throws LocalException {
     List<String> all = new ArrayList<>(ScramUsers.without(words));
     List<String> added = scram.words(this::password);
     if (!added.isEmpty()) {
-      // argparse4j, which Kafka's tools read their command line by, takes a word a line.
+      // Kafka's tools use argparse4j, which reads one argument per line.
       String text = String.join("\n", added) + "\n";
       all.add("@" + writing(clientFiles, () -> clientFiles.write("format.args", text)));
       replacements.add(
@@ -359,10 +363,10 @@ public final class TestCredentials implements AutoCloseable {
   }
 
   /**
-   * Writes the options of a super user's client, with {@code bootstrap.servers}.
+   * Writes the super user's client config file, including {@code bootstrap.servers}.
    *
-   * @param listener the listener that it connects to; not one that is left out
-   * @param bootstrap where it begins, {@code host:port,…}
+   * @param listener the listener to connect to, which must not be an omitted listener
+   * @param bootstrap the bootstrap servers, as {@code host:port,…}
    */
   public Path clientProperties(String listener, String bootstrap) throws LocalException {
     return writing(
@@ -371,9 +375,9 @@ public final class TestCredentials implements AutoCloseable {
   }
 
   /**
-   * Returns whether declared users authenticate at a listener.
+   * Returns whether a listener supports an authentication method.
    *
-   * @param login how, {@code mutual-tls} or the name of a mechanism
+   * @param login {@code mutual-tls} or a SASL mechanism name
    */
   public boolean isLogin(String listener, String login) {
     return forClients(listener)
@@ -384,11 +388,11 @@ public final class TestCredentials implements AutoCloseable {
   }
 
   /**
-   * Writes the options of declared users' clients, {@code <user>.properties}.
+   * Writes a {@code <user>.properties} client config for each declared user.
    *
-   * @param listener where they authenticate
-   * @param bootstrap where they begin, {@code host:port,…}
-   * @return the directory
+   * @param listener the listener that the users authenticate on
+   * @param bootstrap the bootstrap servers, as {@code host:port,…}
+   * @return the directory that contains the files
    */
   public Path users(Iterable<String> users, String listener, String bootstrap)
       throws LocalException {
@@ -400,7 +404,7 @@ public final class TestCredentials implements AutoCloseable {
     });
   }
 
-  /** Writes the passwords of declared users, each to a file of its name; returns the directory. */
+  /** Writes each declared user's password to a file named after the user. Returns the directory. */
   public Path passwords(Iterable<String> users) throws LocalException {
     return writing(passwordFiles, () -> {
       for (String user : users) {
@@ -410,7 +414,7 @@ public final class TestCredentials implements AutoCloseable {
     });
   }
 
-  /** Writes the options of the clients that a listener must reject; none for a plain one. */
+  /** Writes configs for the clients that a listener must reject. Empty for a plaintext listener. */
   public List<RefusedClient> refusedClients(String listener, String bootstrap)
       throws LocalException {
     if (!isSecured(listener) || isLeftOut(listener)) {
@@ -430,14 +434,14 @@ public final class TestCredentials implements AutoCloseable {
     return replacements.list();
   }
 
-  /** Removes every secret from the disk. */
+  /** Deletes all secret files. */
   @Override
   public void close() {
     for (SecretFiles files : written) {
       try {
         RunDirectory.delete(files.path());
       } catch (IOException e) {
-        // Only the owner can read them, and no broker accepts them any more.
+        // Leftover files are owner-only, and no broker accepts the credentials any more.
       }
     }
   }

@@ -1,2 +1,5 @@
-/** Test certificates and credentials in place of the bundle's Secrets, which are not in it. */
+/**
+ * Test certificates and credentials that replace the Secrets a bundle references but does not
+ * contain.
+ */
 package io.github.kafkak3s.brokers.local.secure;

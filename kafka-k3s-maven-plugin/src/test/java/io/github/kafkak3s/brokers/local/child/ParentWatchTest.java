@@ -9,13 +9,13 @@ import java.nio.file.Path;
 import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.Test;
 
-/** A child ends with its parent. */
+/** Tests that a child process exits with its parent. */
 class ParentWatchTest {
-  /** A main class that would never end by itself. */
+  /** A main class that never exits by itself. */
   public static final class Sleeper {
     private Sleeper() {}
 
-    /** Says that it runs and sleeps. */
+    /** Prints a marker line and sleeps forever. */
     public static void main(String[] args) throws Exception {
       System.out.println("asleep");
       Thread.sleep(Long.MAX_VALUE);
@@ -36,7 +36,7 @@ class ParentWatchTest {
     try (var out = child.inputReader()) {
       assertEquals("asleep", out.readLine());
       assertTrue(child.isAlive());
-      // What the kernel does to the pipe when a parent dies.
+      // Close the pipe, as the kernel does when the parent dies.
       child.getOutputStream().close();
       assertTrue(child.waitFor(30, TimeUnit.SECONDS));
       assertEquals(130, child.exitValue());

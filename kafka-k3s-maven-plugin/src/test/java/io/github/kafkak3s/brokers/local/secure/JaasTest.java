@@ -40,7 +40,7 @@ class JaasTest {
         LoginModules.parse(PLAIN + "username='admin' password='x' user_bob='y';"));
   }
 
-  /** What is written must be what Kafka's own reader reads. */
+  /** Checks the generated config with Kafka's own JAAS parser. */
   @Test
   void kafkaReadsWhatIsWritten() {
     String text = new LoginModules(Optional.of("broker"), List.of("broker", "order-service"))

@@ -20,13 +20,14 @@ import org.apache.kafka.clients.producer.ProducerRecord;
 import org.apache.kafka.common.serialization.StringDeserializer;
 import org.apache.kafka.common.serialization.StringSerializer;
 
-/** A client of a secured listener; its only answer is a line on standard output. */
+/** A test client for a secured listener. It prints its result as one line on standard output. */
 public final class SecuredClientMain {
   private SecuredClientMain() {}
 
   /**
-   * Runs {@code round-trip <properties> <topic> <records>}, which answers how many were read, or
-   * {@code describe <properties> <topic>}, which answers the exception that it got.
+   * Runs {@code round-trip <properties> <topic> <records>}, which prints the number of records
+   * consumed, or {@code describe <properties> <topic>}, which prints the name of the resulting
+   * exception.
    */
   public static void main(String[] args) throws Exception {
     Properties options = new Properties();

@@ -37,8 +37,8 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
 /**
- * Brokers of a secured bundle are run, clients with test credentials work with them, and others are
- * refused. {@code -Dkafka-k3s.lab=4.3.1,4.4.0} runs it on those releases alone.
+ * Runs secured bundles on real brokers and tests that only clients with valid test credentials are
+ * accepted. Use {@code -Dkafka-k3s.lab=4.3.1,4.4.0} to select Kafka releases.
  */
 class SecuredConsequences {
   private static final int RECORDS = 50;
@@ -82,7 +82,7 @@ class SecuredConsequences {
         release,
         Addressing.OWN_ADDRESSES,
         false,
-        List.of("a certificate of another authority", "no ACL"));
+        List.of("a certificate from an untrusted CA", "no ACL"));
   }
 
   @Test
@@ -111,7 +111,7 @@ class SecuredConsequences {
     }
   }
 
-  /** Makes of the secured bundle one that does everything the other way. */
+  /** Returns a variant of the secured bundle with SASL between Kafka nodes and mTLS for clients. */
   private Path turnedRound() throws IOException {
     Map<String, String> texts =
         new LinkedHashMap<>(CaseFiles.texts(CaseFiles.group("rehearse").resolve("secured")));
@@ -178,12 +178,12 @@ class SecuredConsequences {
       assertEquals(expected, got);
       assertEquals(strangers, List.copyOf(expected.keySet()));
       secrets = secrets(run);
-      // Of one node: four passwords, and two lines of its key.
+      // Even a single node has four passwords and two lines of private key.
       assertTrue(secrets.size() >= 6, secrets::toString);
       String replacements = cluster.replacements().toString();
       secrets.forEach(secret -> assertFalse(replacements.contains(secret)));
     }
-    // What stays after the end are the logs, and all else but secrets.
+    // After close, logs and other files remain, but no secrets.
     Map<Path, String> left = texts(run);
     assertTrue(left.keySet().stream().anyMatch(file -> file.endsWith("kafka.log")));
     for (String secret : secrets) {
@@ -220,7 +220,7 @@ class SecuredConsequences {
     }
   }
 
-  /** Returns every password and every line of a key that is on the disk. */
+  /** Collects every password and every private key line from the run directory. */
   private static List<String> secrets(Path run) throws IOException {
     List<String> secrets = new ArrayList<>();
     for (Map.Entry<Path, String> file : texts(run).entrySet()) {
@@ -249,7 +249,7 @@ class SecuredConsequences {
         .toList();
   }
 
-  /** Reads every file but those of the disks, whose indexes are large and empty. */
+  /** Reads all files except Kafka's data volumes, whose index files are large and sparse. */
   private static Map<Path, String> texts(Path run) throws IOException {
     Map<Path, String> texts = new LinkedHashMap<>();
     try (Stream<Path> files = Files.walk(run)) {

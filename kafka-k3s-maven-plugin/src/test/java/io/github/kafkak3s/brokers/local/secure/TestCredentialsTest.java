@@ -60,7 +60,9 @@ class TestCredentialsTest {
   @TempDir
   Path directory;
 
-  /** The secured bundle with texts replaced by others, each of which must be in it. */
+  /**
+   * Returns the secured bundle with pairs of text replacements applied. Each old text must occur.
+   */
   private static ManifestModel bundle(String... changes) throws IOException {
     Map<String, String> texts =
         new TreeMap<>(CaseFiles.texts(CaseFiles.group("rehearse").resolve("secured")));
@@ -81,7 +83,10 @@ class TestCredentialsTest {
     return ManifestModel.of(set, LintContext.NONE, new OptionCatalogues());
   }
 
-  /** A pod whose image makes options of variables; more of them, {@code name: value}, on top. */
+  /**
+   * Returns a pod configured through environment variables, with extra {@code name: value}
+   * variables.
+   */
   private static ManifestModel ofImage(String image, String prefix, String... variables) {
     StringBuilder text = new StringBuilder("""
         apiVersion: apps/v1
@@ -130,7 +135,7 @@ class TestCredentialsTest {
     return credentials.write(bundle.nodes().get(0), NAMES, ADDRESSES, directory.resolve("secrets"));
   }
 
-  /** Returns the options as Kafka's config provider makes them. */
+  /** Resolves secret file references in the same way as Kafka's config provider. */
   private static Map<String, String> resolved(Map<String, String> options) {
     Map<String, String> resolved = new LinkedHashMap<>();
     options.forEach((option, value) -> {
@@ -151,7 +156,7 @@ class TestCredentialsTest {
     }
   }
 
-  /** Has Kafka's own factory read key and trust store of a node. */
+  /** Loads a Kafka node's key store and trust store with Kafka's own SSL engine factory. */
   private static DefaultSslEngineFactory stores(ManifestModel bundle, Map<String, String> options) {
     Map<String, Object> all = new HashMap<>();
     for (Map<String, String> each : List.of(withDefaults(bundle), resolved(options))) {
@@ -289,7 +294,7 @@ class TestCredentialsTest {
   @Test
   void storesAreReadByKafkaInEveryForm() throws Exception {
     List<String> forms = List.of(
-        // Inside of options, the key encrypted.
+        // Inline PEM with an encrypted key.
         KEY_OPTIONS.strip() + "\n    ssl.key.password=${dir:/etc/kafka-tls:password}\n",
         "ssl.keystore.type=PEM\n    ssl.keystore.location=/etc/kafka-tls/tls.pem\n"
             + "    ssl.truststore.type=PEM\n    ssl.truststore.location=/etc/kafka-tls/ca.crt\n",
@@ -545,7 +550,7 @@ class TestCredentialsTest {
           refused(credentials, "CLIENT"));
       assertEquals(
           Map.of(
-              "a certificate of another authority", "SslAuthenticationException",
+              "a certificate from an untrusted CA", "SslAuthenticationException",
               "no ACL", "TopicAuthorizationException"),
           refused(credentials, "BROKER"));
       assertTrue(credentials.isSecured("CLIENT"));
@@ -740,7 +745,7 @@ class TestCredentialsTest {
     assertEquals(List.of(), files());
   }
 
-  /** Nodes that nobody may know are locked out of a plain listener; that must still be seen. */
+  /** Making ANONYMOUS a super user would hide that unauthenticated Kafka nodes are locked out. */
   @Test
   void anonymousNodesAreNotLetInByOurClient() throws Exception {
     ManifestModel bundle = bundle(
