@@ -13,33 +13,33 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * How clients outside of the Kubernetes cluster reach a listener.
+ * A path by which clients outside the Kubernetes cluster reach a Kafka listener.
  *
- * @param type what leads there
- * @param object what opens it: a Service, a route, or the workload itself
- * @param listener where it leads to
- * @param port the port that it opens; 0 where it is not known
+ * @param type the mechanism that exposes the listener
+ * @param object the object that exposes the listener: a Service, a route, or the workload itself
+ * @param listener the exposed listener
+ * @param port the external port, or 0 if unknown
  */
 public record ExternalAccess(
     Type type, K8sObject object, NodeListener listener, int port, Place place) {
-  /** What leads to a listener. */
+  /** The mechanism that exposes a listener. */
   public enum Type {
-    /** A port of every host, by a Service of type NodePort. */
+    /** A Service of type NodePort, which opens a port on every Kubernetes node. */
     NODE_PORT,
-    /** An address of a Service: type LoadBalancer, or {@code externalIPs}. */
+    /** A Service with an external address: type LoadBalancer, or {@code externalIPs}. */
     ADDRESS,
-    /** A proxy that hands connections on as they are. */
+    /** A proxy that forwards TCP connections unchanged. */
     ROUTE,
-    /** A proxy for HTTP, by which no client of Kafka gets through. */
+    /** An HTTP proxy. Kafka clients cannot connect through it. */
     HTTP_ROUTE,
-    /** The pod's own port on its host: {@code hostPort} or {@code hostNetwork}. */
+    /** A pod port bound on the host with {@code hostPort} or {@code hostNetwork}. */
     HOST
   }
 
   /**
-   * Returns the external access to the listeners of a node, in order.
+   * Returns all external access paths to the listeners of a Kafka node, except HTTP routes.
    *
-   * @param routes the routes of the bundle
+   * @param routes the routes in the bundle
    */
   public static List<ExternalAccess> to(ManifestModel bundle, List<Route> routes, KafkaNode node) {
     return all(bundle, routes, node).stream()
@@ -47,7 +47,7 @@ public record ExternalAccess(
         .toList();
   }
 
-  /** Returns the routes to the listeners of a node that are for HTTP. */
+  /** Returns the HTTP routes that target the listeners of a Kafka node. */
   public static List<ExternalAccess> byHttp(
       ManifestModel bundle, List<Route> routes, KafkaNode node) {
     return all(bundle, routes, node).stream()

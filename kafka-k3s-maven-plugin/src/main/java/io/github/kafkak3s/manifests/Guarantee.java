@@ -4,39 +4,42 @@ import io.github.kafkak3s.core.diagnostics.Place;
 import java.util.Locale;
 
 /**
- * What kafka.yaml guarantees: that so many failures at once do not stop something.
+ * A fault-tolerance guarantee declared in kafka.yaml, such as "writes survive one node failure".
  *
- * @param promise what keeps working
- * @param domain what may fail
- * @param failures how many of them at once, from 0
- * @param place where it is written
+ * @param promise the capability that must keep working
+ * @param domain the kind of failure: node or zone
+ * @param failures the number of simultaneous failures to tolerate, 0 or more
+ * @param place the location of the guarantee in kafka.yaml
  */
 public record Guarantee(Promise promise, Domain domain, int failures, Place place) {
-  /** What a cluster does for its clients. */
+  /** A capability of the cluster that a guarantee can cover. */
   public enum Promise {
     /** Writes with acks=all are acknowledged. */
     WRITES,
     /** Every partition has a leader that can be read from. */
     READS,
-    /** Acknowledged records survive the loss of the disks of what fails. */
+    /** Acknowledged records survive even if the disks of the failed nodes are lost. */
     DURABILITY,
-    /** The quorum has a majority: leaders move, topics are made, brokers come and go. */
+    /**
+     * The controller quorum keeps its majority, so leader elections, topic creation and broker
+     * registration work.
+     */
     CONTROL;
 
-    /** Returns its name in kafka.yaml and in reports. */
+    /** Returns the name used in kafka.yaml and in reports. */
     public String word() {
       return name().toLowerCase(Locale.ROOT);
     }
   }
 
-  /** What fails as one. */
+  /** A failure domain: a set of resources that fail together. */
   public enum Domain {
-    /** A node with all that runs on it. */
+    /** A Kubernetes node and all pods on it. */
     NODE,
-    /** A zone with all of its nodes. */
+    /** An availability zone and all Kubernetes nodes in it. */
     ZONE;
 
-    /** Returns its name in messages. */
+    /** Returns the name used in messages. */
     public String word() {
       return name().toLowerCase(Locale.ROOT);
     }

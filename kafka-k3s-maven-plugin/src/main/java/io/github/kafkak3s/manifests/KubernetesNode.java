@@ -6,14 +6,14 @@ import java.util.Optional;
 /**
  * A node of the Kubernetes cluster.
  *
- * @param name its name; made up where nodes were only counted
- * @param isServer whether it is a K3s server, as against an agent
- * @param zone its zone, if known
- * @param architecture its architecture, {@code amd64}, if known
- * @param cpu its cores, if known
- * @param memory its memory, if known
- * @param disk its disk for volumes, if known
- * @param isSchedulable whether pods may run on it; a K3s server takes pods unless it is tainted
+ * @param name the node name; synthetic if the user gave only a node count
+ * @param isServer true for a K3s server, false for an agent
+ * @param zone the availability zone, if known
+ * @param architecture the CPU architecture, such as {@code amd64}, if known
+ * @param cpu the number of cores, if known
+ * @param memory the memory size, if known
+ * @param disk the disk space available for volumes, if known
+ * @param isSchedulable whether pods may run on the node; K3s servers accept pods unless tainted
  */
 public record KubernetesNode(
     String name,

@@ -8,18 +8,19 @@ import java.util.Optional;
 import java.util.Set;
 
 /**
- * What a bundle is for and cannot say itself; from kafka.yaml or from parameters.
+ * Facts about the target environment that the manifests do not contain. They come from kafka.yaml
+ * or from plugin parameters.
  *
- * @param nodes the nodes of the Kubernetes cluster; empty where nothing is known of them
- * @param kubernetes the Kubernetes version as major and minor number, {@code 1.35}
- * @param loadBalancer what serves Services of type LoadBalancer: {@code servicelb}, {@code other}
- *     or {@code none}
- * @param release the Kafka release that kafka.yaml declares
- * @param secrets the Secrets that kafka.yaml says exist outside of the bundle
+ * @param nodes the nodes of the Kubernetes cluster, or empty if unknown
+ * @param kubernetes the Kubernetes major and minor version, such as {@code 1.35}
+ * @param loadBalancer the implementation behind LoadBalancer Services: {@code servicelb}, {@code
+ * other} or {@code none}
+ * @param release the Kafka release declared in kafka.yaml
+ * @param secrets the Secrets that kafka.yaml declares as existing outside the bundle
  * @param isOurs whether the bundle was compiled from kafka.yaml
- * @param guarantees what kafka.yaml promises of the cluster
- * @param minIsr the {@code min.insync.replicas} that the running cluster keeps although the bundle
- *     says another; empty where the bundle's own counts
+ * @param guarantees the fault-tolerance guarantees declared in kafka.yaml
+ * @param minIsr the {@code min.insync.replicas} in effect on the running cluster, if it differs
+ * from the value in the bundle
  */
 public record LintContext(
     Optional<List<KubernetesNode>> nodes,
@@ -32,7 +33,7 @@ public record LintContext(
     Optional<Integer> minIsr) {
   private static final int MAX_NODES = 10_000;
 
-  /** Nothing is known. */
+  /** The context to use when nothing is known about the target environment. */
   public static final LintContext NONE = new LintContext(
       Optional.empty(),
       Optional.empty(),
@@ -61,21 +62,24 @@ public record LintContext(
         minIsr);
   }
 
-  /** Returns this context for a cluster that keeps another minimum in sync than the bundle says. */
+  /**
+   * Returns a copy for a running cluster whose {@code min.insync.replicas} differs from the
+   * bundle's.
+   */
   public LintContext withMinIsr(int kept) {
     return new LintContext(
         nodes, kubernetes, loadBalancer, release, secrets, isOurs, guarantees, Optional.of(kept));
   }
 
-  /** Returns the nodes that pods may run on; empty where the nodes are unknown. */
+  /** Returns the Kubernetes nodes that accept pods, or empty if the nodes are unknown. */
   public Optional<List<KubernetesNode>> schedulableNodes() {
     return nodes.map(all -> all.stream().filter(KubernetesNode::isSchedulable).toList());
   }
 
   /**
-   * Returns counted nodes.
+   * Creates placeholder nodes for the given numbers of K3s servers and agents.
    *
-   * @throws IllegalArgumentException if there are more than 10,000
+   * @throws IllegalArgumentException if a count is negative or above 10,000
    */
   public static List<KubernetesNode> counted(int servers, int agents) {
     if (servers < 0 || agents < 0 || servers > MAX_NODES || agents > MAX_NODES) {
@@ -92,8 +96,8 @@ public record LintContext(
   }
 
   /**
-   * Reads the parameter {@code kafka-k3s.nodes}: {@code servers=1,agents=2}; either may be left
-   * out. Empty where the text is something else, or names no node.
+   * Parses the {@code kafka-k3s.nodes} parameter, such as {@code servers=1,agents=2}. Either count
+   * may be omitted. Returns empty if the text is malformed or the total is zero.
    */
   public static Optional<List<KubernetesNode>> parseNodes(String text) {
     int servers = -1;

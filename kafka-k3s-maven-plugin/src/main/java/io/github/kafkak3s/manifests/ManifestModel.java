@@ -25,17 +25,18 @@ import java.util.Optional;
 import java.util.stream.Stream;
 
 /**
- * Everything that a bundle was seen to run; what rules and proofs judge. Immutable.
+ * An immutable model of the workloads and Kafka clusters in a set of manifests. Lint rules and
+ * availability proofs work on this model.
  *
- * @param context what the bundle is for
- * @param workloads whatever makes pods, in order
- * @param nodes the pods that run Kafka, in the order of workloads and ordinals
- * @param clusters the clusters that they form
+ * @param context facts about the target environment
+ * @param workloads all objects that create pods, in manifest order
+ * @param nodes the pods that run Kafka, ordered by workload and ordinal
+ * @param clusters the Kafka clusters that these pods form
  * @param budgets the PodDisruptionBudgets
  * @param policies the NetworkPolicies
- * @param topicCalls the calls that create topics, in the order of workloads
- * @param unknowns what could not be followed, sorted by place
- * @param dns what its host names lead to
+ * @param topicCalls the commands that create topics, in workload order
+ * @param unknowns the constructs that could not be analyzed, sorted by source location
+ * @param dns the resolver for host names in the manifests
  */
 public record ManifestModel(
     ManifestSet set,
@@ -53,7 +54,7 @@ public record ManifestModel(
       ManifestSet set, LintContext context, OptionCatalogues catalogues) {
     ManifestModel applied = read(set, context, catalogues);
     if (applied.nodes.isEmpty() && !set.kustomized().unlisted().isEmpty()) {
-      // A kustomization that forgets Kafka, or is for something else.
+      // The kustomization may omit the Kafka manifests, so retry with the unlisted files.
       ManifestModel all = read(set.withUnlisted(), context, catalogues);
       return all.nodes.isEmpty() ? applied : all;
     }
@@ -97,7 +98,9 @@ public record ManifestModel(
         dns);
   }
 
-  /** Says of what an operator or a chart makes that it cannot be seen. */
+  /**
+   * Records operator resources and Helm charts as unresolved, since their output is not visible.
+   */
   private static void addOperator(K8sObject object, List<Unresolved> unknowns) {
     boolean isOperators = switch (object.kind()) {
       case "Kafka", "KafkaNodePool", "KafkaCluster", "KRaftController" ->
@@ -112,7 +115,7 @@ public record ManifestModel(
     }
   }
 
-  /** Returns whether there is a Kafka cluster, and each is one node. */
+  /** Returns whether there is at least one Kafka cluster and every cluster has a single node. */
   public boolean isOneNode() {
     return !clusters.isEmpty() && clusters.stream().allMatch(KafkaCluster::isSingle);
   }
@@ -122,7 +125,7 @@ public record ManifestModel(
     return nodes.stream().map(KafkaNode::workload).distinct().toList();
   }
 
-  /** Returns the first node of each workload that runs Kafka, in order. */
+  /** Returns the first Kafka node of each workload that runs Kafka, in order. */
   public List<KafkaNode> firstNodes() {
     return nodes.stream().filter(node -> node.index() == 0).toList();
   }
@@ -140,22 +143,25 @@ public record ManifestModel(
     return Optional.empty();
   }
 
-  /** Returns a storage class by the name that a claim has written; the default one for none. */
+  /** Returns the storage class that a PVC names, or the default class if the name is absent. */
   public StorageClass storageClass(Optional<String> written) {
     return StorageClass.of(set.objects(), written);
   }
 
-  /** Returns the Services that lead to the pods of a workload. */
+  /** Returns the Services that select the pods of a workload. */
   public List<Service> servicesOf(Workload workload) {
     return services.stream().filter(service -> service.selects(workload)).toList();
   }
 
-  /** Returns the Service of a name that a workload would find in its own namespace. */
+  /** Looks up a Service by namespace and name. */
   public Optional<Service> service(String namespace, String name) {
     return dns.service(namespace, name);
   }
 
-  /** Resolves a host as the nodes of a cluster do; where there is one alone, it knows its names. */
+  /**
+   * Resolves a host name from inside a Kafka cluster. In a single-node cluster, the pod's own host
+   * names resolve too.
+   */
   public ResolvedHost resolve(String host, KafkaCluster cluster) {
     KafkaNode first = cluster.nodes().get(0);
     boolean isAlone = cluster.isSingle()
@@ -163,7 +169,7 @@ public record ManifestModel(
     return isAlone ? dns.resolve(host, first.pod()) : dns.resolve(host, first.workload());
   }
 
-  /** Returns the Kafka node whose pod a host means; empty where it does not exist. */
+  /** Returns the Kafka node that a host resolves to, or empty if the host is not a Kafka pod. */
   public Optional<KafkaNode> nodeOf(ResolvedHost host) {
     for (KafkaNode node : host.pod().isPresent() ? nodes : List.<KafkaNode>of()) {
       if (node.pod().equals(host.pod().get())) {
@@ -173,19 +179,19 @@ public record ManifestModel(
     return Optional.empty();
   }
 
-  /** Returns the budgets that cover the pods of a workload. */
+  /** Returns the PodDisruptionBudgets that select the pods of a workload. */
   public List<DisruptionBudget> budgetsOf(Workload workload) {
     return budgets.stream().filter(budget -> budget.covers(workload)).toList();
   }
 
-  /** Returns the network policies that cover the pods of a workload. */
+  /** Returns the NetworkPolicies that select the pods of a workload. */
   public List<NetworkPolicy> policiesOf(Workload workload) {
     return policies.stream().filter(policy -> policy.covers(workload)).toList();
   }
 
   /**
-   * Returns where what is said of the bundle as a whole stands: the first line of the first
-   * workload that runs Kafka; empty where none does.
+   * Returns the location for findings about the whole bundle: the first line of the first Kafka
+   * workload. Returns empty if no workload runs Kafka.
    */
   public Optional<Place> place() {
     return nodes.isEmpty()
@@ -194,8 +200,8 @@ public record ManifestModel(
   }
 
   /**
-   * Returns whether Argo CD or Flux applies the bundle, as far as it shows: it was compiled from
-   * kafka.yaml, or holds objects or annotations of theirs.
+   * Returns whether the bundle appears to be deployed with GitOps: it was compiled from kafka.yaml,
+   * or it contains Argo CD or Flux objects or annotations.
    */
   public boolean isGitOps() {
     return context.isOurs()
@@ -203,8 +209,8 @@ public record ManifestModel(
   }
 
   /**
-   * Returns whether a command or script of the bundle holds all of some words: what a Job or hook
-   * may do to the cluster after its start.
+   * Returns whether any command or script in the bundle contains all the given strings. Used to
+   * detect changes that a Job or hook may make to the cluster after startup.
    */
   public boolean hasScriptWith(String... words) {
     List<String> scripts = new ArrayList<>();
@@ -223,8 +229,8 @@ public record ManifestModel(
   }
 
   /**
-   * Returns whether topics are known to get {@code default.replication.factor}: those that a broker
-   * creates on first use, or that kafka.yaml or a script declares without a factor.
+   * Returns whether any topic is known to use {@code default.replication.factor}. This applies to
+   * auto-created topics and to topics that kafka.yaml or a script declares without a factor.
    */
   public boolean usesDefaultFactor(KafkaNode broker) {
     return context.isOurs()
@@ -233,7 +239,7 @@ public record ManifestModel(
             .anyMatch(call -> call.factor().isEmpty());
   }
 
-  /** Returns whether the bundle creates topics, by resources or by a script. */
+  /** Returns whether the bundle creates topics, through resources or a script. */
   public boolean createsTopics() {
     return !set.ofKind("KafkaTopic").isEmpty()
         || hasScriptWith("kafka-topics", "--create")
@@ -241,8 +247,8 @@ public record ManifestModel(
   }
 
   /**
-   * Returns whether a program of ours gives the topics of a cluster the replicas that they lack, as
-   * in one that has grown.
+   * Returns whether the provisioner adds missing replicas to the cluster's topics, for example
+   * after a scale-up.
    */
   public boolean replicatesTopics(KafkaCluster cluster) {
     return set.ofKind("ConfigMap").stream()

@@ -19,12 +19,12 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 
-/** Which pods may share a Kubernetes node, by their templates. */
+/** Determines from pod templates which pods may share a Kubernetes node. */
 public final class PodPlacement {
   private static final String REQUIRED = "requiredDuringSchedulingIgnoredDuringExecution";
   private static final String PREFERRED = "preferredDuringSchedulingIgnoredDuringExecution";
 
-  /** Labels that many nodes have: a selector with them names no single node. */
+  /** Labels shared by many nodes. A selector that uses only these does not pin a pod to a node. */
   private static final Set<String> COMMON = Set.of(
       NodeRequirements.SYSTEM,
       NodeRequirements.ARCHITECTURE,
@@ -34,18 +34,20 @@ public final class PodPlacement {
   private PodPlacement() {}
 
   /**
-   * An anti-affinity or spread constraint towards pods of some labels.
+   * A pod anti-affinity term or a topology spread constraint.
    *
-   * @param node the term or the constraint
-   * @param isRequired whether a pod rather stays Pending than breaks it
+   * @param node the YAML of the term or constraint
+   * @param isRequired whether a pod stays Pending if the rule cannot be satisfied
    */
   public record Separation(Selector selector, YamlNode node, boolean isRequired) {}
 
   /**
-   * Returns what a template says to keep pods apart, whether it must hold or is preferred: pod
-   * anti-affinity and topology spread constraints, over nodes or anything larger. A constraint that
-   * leaves two pods more to one node than to another prefers, and does not demand. A term whose key
-   * no node has keeps nothing apart; a constraint that demands it lets no pod run.
+   * Returns the required and preferred anti-affinity terms and topology spread constraints of a pod
+   * template, for any topology key.
+   *
+   * <p>A constraint with {@code maxSkew} above 1 counts as preferred. Anti-affinity terms with a
+   * misspelt topology key have no effect and are skipped. A hard spread constraint with such a key
+   * is kept, because it prevents all pods from being scheduled.
    */
   public static List<Separation> separations(Workload workload) {
     List<Separation> separations = new ArrayList<>();
@@ -65,7 +67,7 @@ public final class PodPlacement {
       long skew = Options.whole(each.textAt("maxSkew")).orElse(1L);
       boolean isAnyway = each.textAt("whenUnsatisfiable").equals("ScheduleAnyway");
       boolean isRequired = skew <= 1 && !isAnyway;
-      // A difference that all of the pods together do not exceed keeps none of them apart.
+      // A maxSkew of at least the replica count allows all pods on one node.
       boolean isFelt = skew <= 1 || skew < workload.replicas();
       if (isFelt && !(isAnyway && missedKey(each).isPresent())) {
         separations.add(new Separation(Selector.of(each.at("labelSelector")), each, isRequired));
@@ -74,14 +76,14 @@ public final class PodPlacement {
     return List.copyOf(separations);
   }
 
-  /** Returns the label of nodes that the {@code topologyKey} of a term or constraint misses. */
+  /**
+   * Returns the correct node label if the {@code topologyKey} of a term or constraint is misspelt.
+   */
   public static Optional<String> missedKey(YamlNode term) {
     return NodeLabels.missed(term.textAt("topologyKey"));
   }
 
-  /**
-   * Returns the terms and constraints of a template whose key is misspelt, so that no node has it.
-   */
+  /** Returns the terms and constraints whose topology key is misspelt and so matches no node. */
   public static List<YamlNode> missed(Workload workload) {
     YamlNode spec = workload.podSpec();
     List<YamlNode> terms = new ArrayList<>(spec.itemsAt("affinity", "podAntiAffinity", REQUIRED));
@@ -95,12 +97,12 @@ public final class PodPlacement {
     return List.copyOf(terms);
   }
 
-  /** Returns whether anything keeps two pods from one node, or at least tries to. */
+  /** Returns whether a required or preferred rule places two pods on different Kubernetes nodes. */
   public static boolean prefersSeparateNodes(KafkaNode one, KafkaNode other) {
     return areSeparate(one, other, false);
   }
 
-  /** Returns whether two pods must not be on one node; what is only preferred does not count. */
+  /** Returns whether two pods must run on different Kubernetes nodes. Preferences are ignored. */
   public static boolean requiresSeparateNodes(KafkaNode one, KafkaNode other) {
     return areSeparate(one, other, true);
   }
@@ -123,7 +125,10 @@ public final class PodPlacement {
     return false;
   }
 
-  /** Returns whether a term may look into a namespace: it looks into its own, or those it names. */
+  /**
+   * Returns whether an affinity term of {@code one} may apply to the namespace of {@code other}. By
+   * default a term applies only to its own namespace.
+   */
   private static boolean looksInto(YamlNode term, Workload one, Workload other) {
     List<YamlNode> named = term.itemsAt("namespaces");
     String namespace = other.object().namespace();
@@ -139,7 +144,7 @@ public final class PodPlacement {
     return named.isEmpty() && K8sObject.maybeSameNamespace(one.object().namespace(), namespace);
   }
 
-  /** Two pods that open the same port of their node cannot be on one. */
+  /** Returns the host ports of a pod. Two pods with the same host port cannot share a node. */
   private static Set<Integer> hostPorts(KafkaNode node) {
     Set<Integer> ports = new HashSet<>();
     for (Container container : node.workload().containers()) {
@@ -154,16 +159,16 @@ public final class PodPlacement {
     return ports;
   }
 
-  /**
-   * Returns whether two templates may ask for one node; those that ask for different ones do not.
-   */
+  /** Returns false if both pod templates restrict their nodes and the restrictions differ. */
   private static boolean meet(Workload one, Workload other) {
     String asked = asked(one);
     String otherAsked = asked(other);
     return asked.isEmpty() || otherAsked.isEmpty() || asked.equals(otherAsked);
   }
 
-  /** Returns what a template asks of its node, as text that can be compared. */
+  /**
+   * Returns a template's node name, node selector and required node affinity as comparable text.
+   */
   private static String asked(Workload workload) {
     YamlNode spec = workload.podSpec();
     StringBuilder asked = new StringBuilder(spec.textAt("nodeName"));
@@ -176,8 +181,8 @@ public final class PodPlacement {
   }
 
   /**
-   * Returns whether the pods of a template are bound to nodes that it names, by the node's name or
-   * a label of the owner's own; or are one for each node.
+   * Returns whether the pods are pinned to specific Kubernetes nodes, by node name, by a custom
+   * label, or because the workload is a DaemonSet.
    */
   public static boolean isPinned(Workload workload) {
 

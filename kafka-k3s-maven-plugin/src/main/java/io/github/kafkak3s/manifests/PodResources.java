@@ -11,19 +11,20 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * A pod's demand for a resource, as the scheduler computes it: the sum over its containers and
- * sidecars, or its largest init container (Kubernetes page "Init Containers").
+ * The amount of a resource that a pod needs, computed as the scheduler does: the sum over
+ * containers and sidecars, or the largest init container if that is higher. See "Init Containers"
+ * in the Kubernetes documentation.
  *
  * @param amount cores or bytes
- * @param largest the value of the container with the largest demand
+ * @param largest the YAML value of the container that needs the most
  */
 public record PodResources(BigDecimal amount, YamlNode largest) {
   /**
-   * Reads a pod template.
+   * Computes the total request or limit of a pod template.
    *
    * @param kind {@code requests} or {@code limits}
    * @param resource {@code cpu} or {@code memory}
-   * @return empty if no container sets it; for limits, if one container has none
+   * @return empty if no container sets the value, or for limits, if any container has no limit
    */
   public static Optional<PodResources> of(Workload workload, String kind, String resource) {
     BigDecimal sum = BigDecimal.ZERO;
@@ -59,15 +60,14 @@ public record PodResources(BigDecimal amount, YamlNode largest) {
     return largest == null ? Optional.empty() : Optional.of(new PodResources(sum, largest));
   }
 
-  /** The default of a request is the limit. */
+  /** Returns a container's request or limit. A missing request defaults to the limit. */
   private static YamlNode value(Container container, String kind, String resource) {
     YamlNode value = container.node().at("resources", kind, resource);
     return value == null ? container.node().at("resources", "limits", resource) : value;
   }
 
   /**
-   * Returns the size of a pod's volumes on its node's disk: claim templates with a node-local
-   * class.
+   * Returns the total size of a pod's volume claim templates that use a node-local storage class.
    */
   public static Optional<PodResources> ofLocalDisks(Workload workload, ManifestSet set) {
     BigDecimal sum = BigDecimal.ZERO;

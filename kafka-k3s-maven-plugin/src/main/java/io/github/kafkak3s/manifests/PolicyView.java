@@ -13,9 +13,9 @@ import java.util.Set;
 import java.util.TreeMap;
 
 /**
- * The connections that the network policies of a bundle certainly block (Kubernetes page "Network
- * Policies"). Unknowns, such as an {@code ipBlock} or the labels of a namespace outside the bundle,
- * count as allowed.
+ * Determines which connections the NetworkPolicies of a bundle definitely block (see "Network
+ * Policies" in the Kubernetes documentation). Anything uncertain, such as an {@code ipBlock} or the
+ * labels of a namespace outside the bundle, counts as allowed.
  */
 public record PolicyView(ManifestModel bundle) {
   private static final String NAME_LABEL = "kubernetes.io/metadata.name";
@@ -34,8 +34,8 @@ public record PolicyView(ManifestModel bundle) {
   public record Block(NetworkPolicy policy, String direction) {}
 
   /**
-   * The other side of a connection: a workload, the DNS in its namespace, or any pod except those
-   * of a workload.
+   * The other end of a connection: a workload, the cluster DNS in the given namespace, or any pod
+   * outside a given workload.
    */
   private record Peer(Optional<Workload> workload, String namespace, Optional<Workload> except) {
     static Peer of(Workload workload) {
@@ -47,31 +47,36 @@ public record PolicyView(ManifestModel bundle) {
     }
   }
 
-  /** Returns what blocks the pods of one workload from a port of another. */
+  /** Returns the policy that blocks connections from one workload to a port of another, if any. */
   public Optional<Block> blocking(Workload source, Workload target, int port) {
     Optional<Block> ingress = blocking("ingress", target, "TCP", port, Peer.of(source));
     return ingress.isPresent() ? ingress : blocking("egress", source, "TCP", port, Peer.of(target));
   }
 
-  /** Returns what blocks all pods except the workload's own from one of its ports. */
+  /** Returns the policy that closes a workload's port to all pods of other workloads, if any. */
   public Optional<Block> closing(Workload target, int port) {
     return blocking("ingress", target, "TCP", port, Peer.anyExcept(target));
   }
 
-  /** Returns what blocks the pods of a workload from the cluster DNS. */
+  /** Returns the policy that blocks a workload's access to the cluster DNS, if any. */
   public Optional<Block> blockingDns(Workload source) {
     Peer dns = new Peer(Optional.empty(), DNS_NAMESPACE, Optional.empty());
     return blocking("egress", source, "UDP", DNS_PORT, dns);
   }
 
-  /** Returns whether there are policies of Cilium, Calico or the like, which may allow or block. */
+  /**
+   * Returns whether the bundle has third-party network policies, such as Cilium's or Calico's.
+   * Their effect is not analyzed.
+   */
   public boolean hasOtherKinds() {
     return bundle.set().objects().stream()
         .anyMatch(each -> each.kind().endsWith("NetworkPolicy")
             && each.group().matches("(?!networking\\.k8s\\.io).+\\..+"));
   }
 
-  /** Checks the policies that select {@code side}; named ports are those of the target. */
+  /**
+   * Checks the policies that select {@code side}. Named ports are resolved against the target pod.
+   */
   private Optional<Block> blocking(
       String direction, Workload side, String protocol, int port, Peer other) {
     boolean isIngress = direction.equals("ingress");
@@ -132,14 +137,14 @@ public record PolicyView(ManifestModel bundle) {
     return peers.isEmpty();
   }
 
-  /** Returns whether an item of {@code from} or {@code to} may select the other side. */
+  /** Returns whether an entry of {@code from} or {@code to} may select the peer. */
   private boolean mayBe(YamlNode peer, String namespace, Peer other) {
     if (other.except().isPresent()) {
       return !isOnly(peer, other.except().get());
     }
     YamlNode pods = peer.at("podSelector");
     if (other.workload().isEmpty()) {
-      // A policy without a namespace is applied to that of the manifests, hardly to kube-system.
+      // A policy without a namespace is unlikely to be applied to kube-system.
       boolean isThere = peer.at("namespaceSelector") == null
           ? namespace.equals(other.namespace())
           : mayBeNamespace(peer, namespace, other.namespace());
@@ -151,8 +156,8 @@ public record PolicyView(ManifestModel bundle) {
   }
 
   /**
-   * Returns whether an item certainly selects only the pods of one workload: it contains the labels
-   * of the workload's own selector, and matches no other workload of the bundle.
+   * Returns whether a peer entry definitely selects only the given workload: it includes all labels
+   * of the workload's selector and matches no other workload in the bundle.
    */
   private boolean isOnly(YamlNode peer, Workload workload) {
     Selector own = Selector.of(workload.object().node().at("spec", "selector"));
@@ -165,9 +170,9 @@ public record PolicyView(ManifestModel bundle) {
   }
 
   /**
-   * Returns whether an item may select pods of a namespace.
+   * Returns whether a peer entry may select pods in a namespace.
    *
-   * @param own the namespace of its policy
+   * @param own the namespace of the policy
    */
   private boolean mayBeNamespace(YamlNode peer, String own, String namespace) {
     YamlNode written = peer.at("namespaceSelector");

@@ -21,11 +21,11 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /**
- * An object that makes a proxy hand connections from outside of the Kubernetes cluster to Services:
- * of Traefik, of the Gateway API, an Ingress, or a list of TCP ports for ingress-nginx.
+ * An object that configures a proxy to forward external connections to Services: a Traefik route, a
+ * Gateway API route, an Ingress, or the TCP services ConfigMap of ingress-nginx.
  *
- * @param isHttp whether the proxy takes nothing but HTTP
- * @param targets the ports of Services that it names
+ * @param isHttp whether the proxy accepts only HTTP
+ * @param targets the Service ports that the route forwards to
  */
 public record Route(K8sObject object, boolean isHttp, List<Target> targets) {
   private static final Set<String> HTTP = Set.of("Ingress", "IngressRoute", "HTTPRoute");
@@ -34,21 +34,21 @@ public record Route(K8sObject object, boolean isHttp, List<Target> targets) {
 
   private static final Map<String, Integer> TRAEFIK = Map.of("web", 80, "websecure", 443);
 
-  /** By words like these controllers are told to hand a connection on as it is. */
+  /** Annotation keywords that make ingress controllers forward raw TCP connections. */
   private static final List<String> PASSING = List.of("passthrough", "tcp", "stream");
 
-  /** What ingress-nginx takes for a port (its page "Exposing TCP and UDP services"). */
+  /** The syntax of an ingress-nginx TCP service entry (see "Exposing TCP and UDP services"). */
   private static final Pattern NGINX =
       Pattern.compile("([a-z0-9-]{1,63})/([a-z0-9-]{1,63}):([a-z0-9-]{1,15})(:PROXY)?(:PROXY)?");
 
   /**
-   * A port of a Service.
+   * A Service port that a route forwards to.
    *
    * @param namespace the Service's namespace
-   * @param service its name
+   * @param service the Service's name
    * @param port the port's number or name
-   * @param opened the ports of the proxy that lead there; 0 for an unknown one
-   * @param place where it is named
+   * @param opened the proxy ports that forward to this port; 0 means an unknown port
+   * @param place the location of the reference
    */
   public record Target(
       String namespace, String service, String port, List<Integer> opened, Place place) {
@@ -75,7 +75,10 @@ public record Route(K8sObject object, boolean isHttp, List<Target> targets) {
     return List.copyOf(routes);
   }
 
-  /** Returns the host names by which it picks TLS connections; none where it may take others. */
+  /**
+   * Returns the SNI host names that this route matches, or an empty list if it may match other
+   * names.
+   */
   public List<String> serverNames() {
     YamlNode node = object.node();
     List<String> names = new ArrayList<>(node.textsAt("spec", "hostnames"));
@@ -93,7 +96,7 @@ public record Route(K8sObject object, boolean isHttp, List<Target> targets) {
     return PASSING.stream().anyMatch(told::contains);
   }
 
-  /** Returns the ports of the proxy that a route is attached to; 0 for an unknown one. */
+  /** Returns the proxy ports that a route is attached to; 0 means an unknown port. */
   private static List<Integer> opened(K8sObject route, ManifestSet set) {
     List<Integer> ports = new ArrayList<>();
     for (YamlNode entryPoint : route.node().itemsAt("spec", "entryPoints")) {
@@ -107,7 +110,7 @@ public record Route(K8sObject object, boolean isHttp, List<Target> targets) {
               first(parent.textAt("namespace"), route.namespace()),
               parent.textAt("name"))
           .stream()
-          // Traefik's Gateway has the ports of its container, not those of its Service.
+          // A Traefik Gateway lists container ports, not the ports of its Service.
           .filter(gateway -> !gateway.node().textAt("spec", "gatewayClassName").contains("traefik"))
           .flatMap(gateway -> gateway.node().itemsAt("spec", "listeners").stream())
           .filter(listener -> section.isEmpty() || section.equals(listener.textAt("name")))
@@ -122,7 +125,9 @@ public record Route(K8sObject object, boolean isHttp, List<Target> targets) {
     return route.is("Ingress") && route.annotations().toString().contains("ssl-passthrough");
   }
 
-  /** Returns the port of an entry point, by the values of Traefik's chart in K3s. */
+  /**
+   * Returns the exposed port of a Traefik entry point, from the values of the K3s Traefik chart.
+   */
   private static int ofTraefik(String entryPoint, ManifestSet set) {
     int port = TRAEFIK.getOrDefault(entryPoint, 0);
     for (K8sObject object : set.objects()) {

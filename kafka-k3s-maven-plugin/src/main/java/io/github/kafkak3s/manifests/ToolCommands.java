@@ -10,15 +10,16 @@ import io.github.kafkak3s.manifests.objects.Service;
 import java.util.List;
 
 /**
- * Commands that run Kafka's tools in a pod of a generated cluster. With TLS they connect like the
- * brokers do, by the options in a file of every pod, which authenticate a super user.
+ * Builds {@code kubectl exec} commands that run Kafka's CLI tools in a pod of a generated cluster.
+ * With TLS, the tools use a client properties file that every pod has. It authenticates them as a
+ * super user, like the brokers.
  *
  * @param namespace the namespace of the cluster
  * @param pod the pod that runs the tools
- * @param image where the tools are
- * @param server what they connect to, {@code host:port}
- * @param isSecured whether they need the options
- * @param hasCommandConfig whether {@code kafka-cluster} takes them like all other tools
+ * @param image the Kafka image, which determines the paths of the tools
+ * @param server the bootstrap server, as {@code host:port}
+ * @param isSecured whether the tools need the client properties file
+ * @param hasCommandConfig whether {@code kafka-cluster} accepts {@code --command-config}
  */
 public record ToolCommands(
     String namespace,
@@ -31,19 +32,19 @@ public record ToolCommands(
 
   private static final int DEFAULT_PORT = 9092;
 
-  /** Those of the cluster in the pages of docs. */
+  /** The commands for the example cluster used in the documentation. */
   public static final ToolCommands OF_DOCS =
       new ToolCommands("kafka", "kafka-0", KafkaImage.APACHE, "kafka-bootstrap:9092", false, true);
 
-  /** Returns the commands for a cluster, run in one of its pods. */
+  /** Returns the commands to run in the pod of the given Kafka node. */
   public static ToolCommands of(ManifestModel cluster, KafkaNode node) {
     return of(cluster, node, !securedServers(cluster).isEmpty());
   }
 
   /**
-   * Returns the same where the cluster may not have TLS yet.
+   * Returns the commands for a running cluster that may not use TLS yet.
    *
-   * @param isSecured whether clients in the pods use it; then the manifests have it
+   * @param isSecured whether clients in the pods use TLS; if true, the manifests must configure TLS
    */
   public static ToolCommands of(ManifestModel cluster, KafkaNode node, boolean isSecured) {
     String pod = node.podName();
@@ -63,7 +64,8 @@ public record ToolCommands(
   }
 
   /**
-   * Returns the brokers that the client in the pods connects to; none where it needs no options.
+   * Returns the bootstrap servers from {@code client.properties}, or an empty list if that file
+   * sets no security protocol.
    */
   public static List<String> securedServers(ManifestModel cluster) {
     return cluster.set().ofKind("ConfigMap").stream()
@@ -88,7 +90,7 @@ public record ToolCommands(
         .orElse("kafka-bootstrap:" + DEFAULT_PORT);
   }
 
-  /** Returns commands that an older release understands as well. */
+  /** Returns a copy whose commands also work with the given older Kafka release. */
   public ToolCommands since(KafkaRelease older) {
     return new ToolCommands(
         namespace,
@@ -99,14 +101,19 @@ public record ToolCommands(
         hasCommandConfig && older.has(Threshold.COMMAND_CONFIG));
   }
 
-  /** Returns what a tool needs to connect: {@code kafka-bootstrap:9092}. */
+  /**
+   * Returns the value for {@code --bootstrap-server}, followed by the client config argument if
+   * needed.
+   */
   public String connection(String tool) {
     String option =
         tool.equals("kafka-cluster") && !hasCommandConfig ? "--config" : "--command-config";
     return isSecured ? server + " " + option + " " + CLIENT : server;
   }
 
-  /** Returns the command for a tool: {@code run("kafka-topics", "", "--describe")}. */
+  /**
+   * Returns the command line for a tool, for example {@code run("kafka-topics", "", "--describe")}.
+   */
   public String run(String tool, String verb, String arguments) {
     return "kubectl -n %s exec %s -c kafka -- %s%s --bootstrap-server %s %s"
         .formatted(

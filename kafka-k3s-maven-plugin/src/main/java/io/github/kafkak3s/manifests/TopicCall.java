@@ -16,13 +16,13 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /**
- * A call of {@code kafka-topics --create}, in a loop one for each topic that is known.
+ * An invocation of {@code kafka-topics --create}. A loop yields one invocation per known topic.
  *
- * @param object what makes it
- * @param text the call with its words expanded, {@code <unknown>} for parts that are not known
- * @param place where it begins
- * @param partitions what it says of partitions, as a number
- * @param factor what it says of replicas, as a number
+ * @param object the Kubernetes object that runs the command
+ * @param text the expanded command line, with {@code <unknown>} for unresolved parts
+ * @param place the location where the command starts
+ * @param partitions the partition count, if given as a number
+ * @param factor the replication factor, if given as a number
  */
 public record TopicCall(
     K8sObject object, String text, Place place, Optional<Long> partitions, Optional<Long> factor) {
@@ -40,25 +40,25 @@ public record TopicCall(
   private static final Pattern DECLARED_PARTITIONS = Pattern.compile(" partitions=(\\d{1,9})\\b");
   private static final Pattern DECLARED_FACTOR = Pattern.compile(" replicas=(\\d{1,5})\\b");
 
-  /** Returns the topic's name, where it is written out. */
+  /** Returns the topic name, if it is a literal. */
   public Optional<String> topic() {
     Matcher matcher = TOPIC.matcher(text);
     return matcher.find() ? Optional.of(matcher.group(1)) : Optional.empty();
   }
 
-  /** Returns the topic's own {@code min.insync.replicas}, if the call gives it one. */
+  /** Returns the topic-level {@code min.insync.replicas}, if the command sets it. */
   public Optional<Long> minIsr() {
     return option("min.insync.replicas");
   }
 
-  /** Returns the number that the call gives an option of the topic, if any. */
+  /** Returns the numeric value that the command sets for a topic config property, if any. */
   public Optional<Long> option(String name) {
     return text.contains(name)
         ? number(Pattern.compile("(?<![\\w.])" + Pattern.quote(name) + "=(-?\\d{1,18})\\b"), text)
         : Optional.empty();
   }
 
-  /** Returns whether it names the brokers of another cluster. */
+  /** Returns whether {@code --bootstrap-server} points outside the given cluster. */
   public boolean isElsewhere(KafkaCluster cluster, ManifestModel bundle) {
     Matcher server = SERVER.matcher(text);
     if (!server.find()) {
@@ -69,7 +69,7 @@ public record TopicCall(
         && cluster.workloads().stream().noneMatch(host::means);
   }
 
-  /** Returns the calls in the commands of workloads, and in scripts that they mount. */
+  /** Finds the topic creation commands in container commands and mounted scripts. */
   static List<TopicCall> read(ManifestSet set, List<Workload> workloads) {
     List<TopicCall> calls = new ArrayList<>();
     for (Workload workload : workloads) {
@@ -90,8 +90,8 @@ public record TopicCall(
   }
 
   /**
-   * Returns the topics that the Job of a kafka.yaml makes, as if a script did: of each the line
-   * that declares it.
+   * Returns the topics that the provisioner creates, as equivalent commands. Each is located at its
+   * line in {@code cluster.state}.
    */
   public static List<TopicCall> declared(ManifestModel bundle) {
     List<TopicCall> calls = new ArrayList<>();

@@ -20,8 +20,8 @@ import java.util.Map;
 import java.util.concurrent.ThreadLocalRandom;
 
 /**
- * One run that writes. The temporary names are this run's own: were they shared, one of two runs at
- * once could rename what the other has half written.
+ * Writes generated files through temporary files and atomic renames. Each instance uses unique
+ * temporary names, so that concurrent runs cannot rename each other's half-written files.
  */
 final class AtomicWrite {
   private static final int ATTEMPTS = 3;
@@ -37,7 +37,8 @@ final class AtomicWrite {
   private int planned;
 
   /**
-   * Writes, renames, removes, in this order; where it throws, the accessors say how far it came.
+   * Writes temporary files, renames them, then removes stale files. After an exception, the
+   * accessors report the progress made.
    */
   void perform(Comparison comparison) throws IOException {
     List<Comparison.Item> items =
@@ -65,7 +66,7 @@ final class AtomicWrite {
     }
   }
 
-  /** Takes back what no target has got: temporary files, then directories that are empty. */
+  /** Deletes the remaining temporary files, and then any empty directories created by this run. */
   void undoStaged() {
     List<Path> paths = new ArrayList<>(staged.keySet());
     for (int i = created.size() - 1; i >= 0; i--) {
@@ -75,7 +76,7 @@ final class AtomicWrite {
       try {
         Files.deleteIfExists(path);
       } catch (IOException e) {
-        // The next run removes a temporary file; a directory with files in it stays.
+        // The next run removes leftover temporary files. Non-empty directories are kept.
       }
     }
   }
@@ -84,12 +85,12 @@ final class AtomicWrite {
     return current;
   }
 
-  /** Returns what was being done to the current file, as a participle. */
+  /** Returns "written" or "removed": the operation on the current file, for error messages. */
   String action() {
     return action;
   }
 
-  /** Returns how far the run came, in words. */
+  /** Describes how many files were written, for error messages. */
   String progress() {
     if (planned == 0) {
       return "no file had to be written";
@@ -116,8 +117,8 @@ final class AtomicWrite {
   }
 
   /**
-   * Does not force the bytes to the medium: that takes some 2 ms a file and protects only from a
-   * power failure, after which a file may be empty, and an empty file is written again.
+   * Writes a file without fsync. Syncing costs about 2 ms per file and protects only against power
+   * failure. That may leave an empty file, which the next run overwrites.
    */
   private static void write(Path temporary, String text) throws IOException {
     Files.write(temporary, text.getBytes(StandardCharsets.UTF_8), CREATE_NEW, WRITE);
@@ -132,7 +133,7 @@ final class AtomicWrite {
         if (attempt == ATTEMPTS) {
           throw e;
         }
-        // Another run has taken the temporary file for a left-over one.
+        // A concurrent run deleted the temporary file as a leftover.
         write(temporary, item.text());
       }
     }

@@ -9,20 +9,20 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 
 /**
- * The files of one cluster.
+ * The generated files of one Kafka cluster.
  *
- * @param directory its directory below the output directory: one path segment
- * @param files text by file name, sorted by name; {@code kustomization.yaml} among them
+ * @param directory the name of the bundle's directory inside the output directory
+ * @param files the file contents by file name, including {@code kustomization.yaml}
  */
 public record Bundle(String directory, SortedMap<String, String> files) {
-  /** The name of the file that lists the others; written after them. */
+  /** The name of the file that lists the manifests. It is written last. */
   public static final String KUSTOMIZATION = "kustomization.yaml";
 
   /**
    * Keeps an unmodifiable copy of the files.
    *
-   * @throws IllegalArgumentException if a name is not one path segment, or is one of a temporary
-   *     file
+   * @throws IllegalArgumentException if a name is not a single path segment, or is reserved for
+   * temporary files
    */
   public Bundle {
     files = Collections.unmodifiableSortedMap(new TreeMap<>((Map<String, String>) files));
@@ -33,13 +33,14 @@ public record Bundle(String directory, SortedMap<String, String> files) {
   }
 
   /**
-   * Returns a bundle of manifests: each with our header, LF line ends and a final newline, and with
-   * the kustomization.yaml that lists them.
+   * Creates a bundle from manifests and adds a kustomization.yaml that lists them. Every file gets
+   * the generated-file header, LF line endings and a final newline.
    *
-   * @param directory its directory below the output directory: one path segment
-   * @param manifests YAML text by file name, with or without the header; at least one, since
-   *     Kustomize rejects an empty kustomization
-   * @throws IllegalArgumentException if there is no manifest, or one is named kustomization.yaml
+   * @param directory the name of the bundle's directory inside the output directory
+   * @param manifests YAML text by file name, with or without the header; must not be empty, since
+   * Kustomize rejects an empty kustomization
+   * @throws IllegalArgumentException if there is no manifest, or a manifest is named
+   * kustomization.yaml
    */
   public static Bundle of(String directory, Map<String, String> manifests) {
     if (manifests.isEmpty() || manifests.containsKey(KUSTOMIZATION)) {

@@ -14,22 +14,22 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * The output directory on the disk: compares it with what was compiled, and writes it.
+ * Compares the output directory with the compiled files and updates it.
  *
- * <p>A run that writes leaves whole files wherever it ends, changes nothing where it is rejected or
- * the disk fills up, and never touches a file that is not ours. It follows no link out of the
- * output directory.
+ * <p>An interrupted write never leaves a partial file. A rejected write or a full disk changes
+ * nothing. Files that the plugin did not generate are never modified, and symbolic links out of the
+ * output directory are never followed.
  *
- * @param output the directory, which need not exist
- * @param displayName how the user knows it, with {@code /}, for messages
+ * @param output the output directory, which need not exist
+ * @param displayName the path to show in messages, with {@code /} as separator
  */
 public record BundleStore(Path output, String displayName) {
 
   /**
-   * Compares without writing anything.
+   * Compares the output directory with the compiled files, without writing anything.
    *
-   * @param findings gets a KK0014 for what cannot be read
-   * @return the comparison, or nothing with a finding
+   * @param findings receives KK0014 if a file cannot be read
+   * @return the comparison, or empty if an error was reported
    */
   public Optional<Comparison> compare(GeneratedOutput emission, Findings findings) {
     DiskComparison comparison = new DiskComparison(output, displayName);
@@ -46,15 +46,14 @@ public record BundleStore(Path output, String displayName) {
   }
 
   /**
-   * Writes what a comparison found missing or different, then removes what is ours and no longer
-   * compiled.
+   * Writes missing and changed files, then removes generated files that are no longer needed.
    *
-   * <p>Every text is first written beside its target under a temporary name, so that a full disk
-   * changes nothing; then all are renamed, the kustomization of a bundle after its other files.
+   * <p>All content is first written to temporary files next to the targets, so a full disk changes
+   * nothing. The files are then renamed, with each bundle's kustomization last.
    *
-   * @param findings gets a KK0015 for each file that is not ours and in the way, and a KK0014 for
-   *     an I/O fault that says what was written
-   * @return what was done, or nothing with a finding
+   * @param findings receives KK0015 for each conflicting file that the plugin did not generate, and
+   * KK0014 with the progress made after an I/O error
+   * @return the result, or empty if an error was reported
    */
   public Optional<WriteResult> write(Comparison comparison, Findings findings) {
     if (rejects(comparison, findings)) {
@@ -79,10 +78,10 @@ public record BundleStore(Path output, String displayName) {
   }
 
   /**
-   * Returns a unified diff of the files that are ours and differ: what is on the disk as {@code -},
-   * what was compiled as {@code +}.
+   * Returns a unified diff from the generated files on disk ({@code -}) to the compiled files
+   * ({@code +}).
    *
-   * @param mostLines most lines over all files; the last one then says how many more there are
+   * @param mostLines the maximum total number of lines; a truncated diff ends with a marker line
    */
   public List<String> diff(Comparison comparison, int mostLines) {
     List<String> lines = new ArrayList<>();

@@ -8,22 +8,22 @@ import java.util.Map;
 import java.util.Set;
 
 /**
- * Puts the keys of a Kubernetes object in the order in which a person reads it: what it is, its
- * name, what it does, its details. One list ranks the keys of all kinds; a key without a rank
- * follows those with one, by the alphabet. Maps whose keys are data keep the order that they have.
+ * Sorts the keys of a Kubernetes object into reading order: kind, name, behaviour, details. One
+ * ranking covers all kinds. Unranked keys come last, alphabetically. Maps with user-defined keys
+ * keep their original order.
  */
 public final class CanonicalOrder {
   private static final String READING_ORDER =
       // every object
       "apiVersion kind metadata"
-          // alerts: what they are called, and when they fire
+          // alerts: name and firing condition
           + " alert expr for name generateName namespace labels annotations finalizers"
           + " ownerReferences"
-          // selectors, tolerations, patches: what is matched, how, with what
+          // selectors, tolerations and patches
           + " key operator op value values effect tolerationSeconds"
-          // what it is made of
+          // containers
           + " image imagePullPolicy command args workingDir envFrom env valueFrom fieldPath"
-          // what a Service and its ports are
+          // Services and their ports
           + " type rollingUpdate partition immutable clusterIP clusterIPs ipFamilyPolicy"
           + " ipFamilies externalTrafficPolicy internalTrafficPolicy publishNotReadyAddresses"
           // StatefulSet, Job and CronJob
@@ -36,7 +36,7 @@ public final class CanonicalOrder {
           + " labelSelector namespaceSelector selector podSelector matchLabels matchExpressions"
           + " policyTypes ingress egress from to ports containerPort hostPort port endPort"
           + " targetPort nodePort protocol template jobTemplate"
-          // claims and volumes
+          // PVCs and volumes
           + " accessModes storageClassName volumeMode volumeName resources requests limits"
           // probes
           + " startupProbe readinessProbe livenessProbe lifecycle tcpSocket httpGet exec host path"
@@ -59,8 +59,7 @@ public final class CanonicalOrder {
   private static final Map<String, Integer> RANKS = ranks();
 
   /**
-   * Fields whose keys are chosen by the user or by another field's meaning, in all of Kubernetes'
-   * own kinds.
+   * Fields of built-in Kubernetes kinds that hold free-form maps, whose keys must not be reordered.
    */
   private static final Set<String> DATA = Set.of("""
       labels annotations matchLabels data stringData binaryData nodeSelector requests limits hard \
@@ -70,9 +69,9 @@ public final class CanonicalOrder {
   private CanonicalOrder() {}
 
   /**
-   * Returns an object with its keys in reading order, at every depth; lists keep their order.
+   * Returns a copy with the keys in reading order at every depth. Lists keep their order.
    *
-   * @param object a tree of {@code Map}, {@code List} and scalars; not changed
+   * @param object a tree of {@code Map}, {@code List} and scalar values
    */
   public static Map<String, Object> of(Map<String, ?> object) {
     List<String> keys = new ArrayList<>(object.keySet());
@@ -97,7 +96,7 @@ public final class CanonicalOrder {
   private static Object ordered(Object value) {
     if (value instanceof Map<?, ?> map) {
       @SuppressWarnings(
-          "unchecked") // an object's keys are texts; a wrong one fails in the writer at the latest
+          "unchecked") // keys are always strings; the YAML writer rejects any other type
       Map<String, ?> object = (Map<String, ?>) map;
       return of(object);
     }
@@ -111,7 +110,10 @@ public final class CanonicalOrder {
     return value;
   }
 
-  /** A Service's selector holds labels, a StatefulSet's holds matchLabels or matchExpressions. */
+  /**
+   * Returns whether a field holds a free-form map. This includes a Service's selector, but not a
+   * selector with matchLabels or matchExpressions.
+   */
   private static boolean isData(String key, Object value) {
     if (!(value instanceof Map<?, ?> map)) {
       return false;

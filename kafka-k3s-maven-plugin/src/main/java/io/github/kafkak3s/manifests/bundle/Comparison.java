@@ -4,19 +4,18 @@ import java.nio.file.Path;
 import java.util.List;
 
 /**
- * What the disk holds beside what was compiled.
+ * The result of comparing the output directory with the compiled files.
  *
- * @param files every compiled file and every other one that concerns it, in the order of writing:
- *     bundle by bundle, the kustomization of each after its other files, then {@code images.txt},
- *     then what is there too much
+ * @param files the compiled files and related files on disk, in write order: each bundle with its
+ * kustomization last, then {@code images.txt}, then surplus files
  */
 public record Comparison(List<Item> files) {
   /**
-   * One file or directory.
+   * The comparison result for one file or directory.
    *
-   * @param name how the user knows it: relative to the project, with {@code /}
-   * @param state how it compares
-   * @param text what was compiled; empty where nothing was
+   * @param name the path to show in messages: relative to the project, with {@code /} as separator
+   * @param state the result of the comparison
+   * @param text the compiled content, or an empty string if the file is not compiled
    */
   public record Item(Path path, String name, FileState state, String text) {}
 
@@ -24,12 +23,12 @@ public record Comparison(List<Item> files) {
     files = List.copyOf(files);
   }
 
-  /** Returns whether the disk holds exactly what was compiled. */
+  /** Returns whether the files on disk match the compiled files exactly. */
   public boolean isClean() {
     return drift().isEmpty();
   }
 
-  /** Returns what differs, in the order of writing. */
+  /** Returns the files that differ, in write order. */
   public List<Item> drift() {
     return files.stream().filter(item -> item.state() != FileState.UNCHANGED).toList();
   }

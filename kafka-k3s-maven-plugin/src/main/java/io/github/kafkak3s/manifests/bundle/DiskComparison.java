@@ -20,8 +20,8 @@ import java.util.Set;
 import java.util.TreeSet;
 
 /**
- * Compares one output directory with one emission; each directory is listed once and each file read
- * once.
+ * Compares an output directory with the compiled files. Each directory is listed once and each file
+ * is read once.
  */
 final class DiskComparison {
   private final Path output;
@@ -36,7 +36,7 @@ final class DiskComparison {
     this.current = displayName;
   }
 
-  /** Returns the name of what was looked at last, for a message when that failed. */
+  /** Returns the name of the last file accessed, for use in I/O error messages. */
   String current() {
     return current;
   }
@@ -46,8 +46,8 @@ final class DiskComparison {
     Set<String> present = new TreeSet<>();
     if (attributes.isPresent()) {
       if (!attributes.get().isDirectory()) {
-        // Ancestors may be links; the named directory itself may not, so that the files land where
-        // the name says.
+        // Parent directories may be symbolic links. The output directory itself may not, so that
+        // files end up at the configured path.
         return new Comparison(
             List.of(new Comparison.Item(output, displayName, noDirectory(attributes.get()), "")));
       }
@@ -87,7 +87,7 @@ final class DiskComparison {
           attributes.isPresent() ? stateOf(path, name, text, false) : FileState.MISSING;
       compiled.add(new Comparison.Item(path, name, state, text));
       if (!present.remove(file) && state != FileState.MISSING) {
-        // Where the file system ignores case, this is the same file in another spelling.
+        // On a case-insensitive file system, the listing may spell the same file differently.
         present.removeIf(file::equalsIgnoreCase);
       }
     }
@@ -100,8 +100,8 @@ final class DiskComparison {
   }
 
   /**
-   * The directories of bundles that are no longer compiled, and what a killed run left beside
-   * images.txt.
+   * Finds directories of bundles that are no longer compiled, and leftover top-level temporary
+   * files.
    */
   private void compareOthers(Set<String> present, GeneratedOutput emission) throws IOException {
     Set<String> known = new HashSet<>(Set.of(GeneratedOutput.GITOPS, GeneratedOutput.IMAGES));
@@ -154,7 +154,7 @@ final class DiskComparison {
     }
     byte[] expected = text.getBytes(StandardCharsets.UTF_8);
     if (attributes.size() != expected.length) {
-      // Git for Windows checks every line out with CR LF.
+      // Git for Windows checks files out with CRLF line endings.
       expected = text.replace("\n", "\r\n").getBytes(StandardCharsets.UTF_8);
     }
     boolean isEqual =
@@ -162,15 +162,17 @@ final class DiskComparison {
     return isEqual ? FileState.UNCHANGED : differing(start(path), oursByName);
   }
 
-  /** An empty file holds nothing of anybody's; a power failure can leave one of ours so. */
+  /**
+   * Classifies a file whose content differs. An empty file is safe to overwrite, and a power
+   * failure can leave a generated file empty.
+   */
   private static FileState differing(byte[] bytes, boolean oursByName) {
     boolean ours = oursByName || bytes.length == 0 || Ownership.bearsHeader(bytes);
     return ours ? FileState.EDITED : FileState.FOREIGN;
   }
 
   /**
-   * Returns the state of a file in a bundle's directory that is not compiled; null where it does
-   * not matter.
+   * Returns the state of a non-compiled file in a bundle directory, or null if it can be ignored.
    */
   private FileState stateOfOther(Path path, String file, String name) throws IOException {
     current = name;
@@ -183,7 +185,7 @@ final class DiskComparison {
     if (file.startsWith(".argocd-source") && file.endsWith(".yaml")) {
       return FileState.OVERRIDE;
     }
-    // .gitignore, .gitkeep, .DS_Store and the like, and the certificate that secrets writes here.
+    // Ignore dotfiles such as .gitignore, and the CA certificate written by the secrets goal.
     boolean isExpected =
         file.startsWith(".") && !file.endsWith(".yaml") || file.endsWith("-ca.crt");
     return isExpected ? null : FileState.EXTRA;
@@ -217,7 +219,7 @@ final class DiskComparison {
     return names;
   }
 
-  /** Returns as much of a file as shows whether it bears the header. */
+  /** Reads just enough of a file to check for the generated-file header. */
   private static byte[] start(Path path) throws IOException {
     try (InputStream in = Files.newInputStream(path)) {
       return in.readNBytes(Ownership.DECIDING_BYTES);

@@ -5,24 +5,28 @@ import java.util.List;
 import java.util.Set;
 
 /**
- * Everything that one run writes below the output directory.
+ * All files that one run writes to the output directory.
  *
- * @param bundles the compiled clusters, each with a directory of its own
- * @param images the text of {@code images.txt}: every image of all environments
- * @param complete whether every environment was compiled, so that other bundles on the disk are
- *     left-overs
+ * @param bundles the compiled clusters, each with its own directory
+ * @param images the content of {@code images.txt}, which lists the images of all environments
+ * @param complete whether all environments were compiled; if so, any other bundle on disk is
+ * obsolete
  */
 public record GeneratedOutput(List<Bundle> bundles, String images, boolean complete) {
-  /** The list of images beside the bundles; ours by its name, since K3s would pull a header. */
+  /**
+   * The name of the image list. It has no generated-file header, because K3s would try to pull that
+   * line as an image.
+   */
   public static final String IMAGES = "images.txt";
 
-  /** The directory that holds what Argo CD and Flux themselves read; no bundle. */
+  /** The reserved directory for Argo CD and Flux resources. It is not a bundle. */
   public static final String GITOPS = "gitops";
 
   /**
-   * Checks that no two bundles share a directory and that none has a reserved one.
+   * Validates the bundle directories.
    *
-   * @throws IllegalArgumentException if they do
+   * @throws IllegalArgumentException if two bundles share a directory, or a bundle uses a reserved
+   * name
    */
   public GeneratedOutput {
     bundles = List.copyOf(bundles);

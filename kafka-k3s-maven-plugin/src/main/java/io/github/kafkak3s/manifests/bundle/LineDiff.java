@@ -6,8 +6,8 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * A unified diff of two texts by lines, for people: line ends and control characters are shown,
- * long lines cut.
+ * Produces a human-readable unified diff. Carriage returns and control characters are escaped, and
+ * long lines are truncated.
  */
 public final class LineDiff {
   private static final int CONTEXT = 3;
@@ -15,8 +15,8 @@ public final class LineDiff {
   private static final int MAX_BYTES = 1 << 20;
 
   /**
-   * Above this many pairs of lines, what lies between the first and the last difference counts as
-   * replaced.
+   * The size limit of the LCS table. Above it, all lines between the first and last difference are
+   * shown as replaced.
    */
   private static final int MAX_PAIRS = 4_000_000;
 
@@ -25,11 +25,11 @@ public final class LineDiff {
   private LineDiff() {}
 
   /**
-   * Returns the lines of the diff, without line ends; empty where the texts are equal.
+   * Returns the diff lines without line terminators, or an empty list if the texts are equal.
    *
-   * @param name the file's name
-   * @param what what the other text is, in a word
-   * @param other the other text
+   * @param name the file name
+   * @param what a one-word label for the new text, shown in the diff header
+   * @param other the new text
    */
   public static List<String> unified(String name, byte[] onDisk, String what, String other) {
     List<String> out = new ArrayList<>(List.of("--- " + name, "+++ " + name + " (" + what + ")"));
@@ -42,7 +42,7 @@ public final class LineDiff {
     return out.size() == 2 ? List.of() : out;
   }
 
-  /** Splits after each LF; a line keeps its CR and, where the text ends without LF, says so. */
+  /** Splits text at LF. Lines keep their CR, and a last line without LF gets a marker. */
   private static List<String> lines(String text) {
     List<String> lines = new ArrayList<>();
     int start = 0;
@@ -78,7 +78,7 @@ public final class LineDiff {
     return out;
   }
 
-  /** Longest common subsequence by the table of the lengths for all pairs of suffixes. */
+  /** Diffs two lists of lines with the dynamic-programming longest common subsequence algorithm. */
   private static void addMiddle(List<String> before, List<String> after, List<Line> out) {
     int n = before.size();
     int m = after.size();

@@ -5,17 +5,18 @@ import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.stream.Stream;
 
-/** Works on many bundles with all processors, and takes the results in the order of the bundles. */
+/** Processes bundles in parallel and delivers the results in input order. */
 public final class OrderedParallel {
-  /** How many results are held at once: with more, a hundred thousand bundles fill the memory. */
+  /** The batch size. It bounds memory use when there are very many bundles. */
   private static final int MAX_HELD = 64;
 
   private OrderedParallel() {}
 
   /**
-   * Makes something of each item, and hands it on in their order, on this thread.
+   * Applies {@code work} to each item and passes the results to {@code taker} in input order, on
+   * the calling thread.
    *
-   * @param minParallel with fewer items, a further thread costs more than it saves
+   * @param minParallel the minimum number of items for which parallel execution pays off
    */
   public static <I, O> void each(
       List<I> items, int minParallel, Function<I, O> work, Consumer<O> taker) {

@@ -3,11 +3,11 @@ package io.github.kafkak3s.manifests.bundle;
 import java.util.List;
 
 /**
- * What a run did to the disk.
+ * The changes that a run made to the output directory.
  *
- * @param written names of the files that got new bytes, as the user knows them
- * @param unchanged how many files held the right bytes already
- * @param removed names of the files that are no longer generated, and of temporary files
+ * @param written the display names of the files that were created or updated
+ * @param unchanged the number of files that were already up to date
+ * @param removed the display names of the obsolete and temporary files that were deleted
  */
 public record WriteResult(List<String> written, int unchanged, List<String> removed) {
   public WriteResult {

@@ -1,5 +1,5 @@
 /**
- * A bundle is the files of one cluster as they are committed: their names and texts, who owns them,
- * how they are written whole or not at all, and how they compare with what is on disk.
+ * Writes bundles to disk atomically and compares them with existing files. A bundle is the set of
+ * generated manifests for one Kafka cluster, as committed to Git.
  */
 package io.github.kafkak3s.manifests.bundle;

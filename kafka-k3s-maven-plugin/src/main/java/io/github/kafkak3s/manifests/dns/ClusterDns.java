@@ -16,11 +16,13 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /**
- * What host names lead to, as the pods of a bundle see them: their own {@code /etc/hosts}, then the
- * names {@code <service>} and {@code <pod>.<service>} completed by the search domains
- * {@code <namespace>.svc.<domain>}, {@code svc.<domain>} and {@code <domain>}, in this order
- * (Kubernetes page "DNS for Services and Pods"). Where none of these exists, it says what the name
- * means. Any domain is taken for that of the cluster.
+ * Resolves host names the way the pods of a bundle would.
+ *
+ * <p>A pod checks its {@code /etc/hosts} first. It then tries {@code <service>} and {@code
+ * <pod>.<service>} with the search domains {@code <namespace>.svc.<domain>}, {@code svc.<domain>}
+ * and {@code <domain>}, in that order (see "DNS for Services and Pods" in the Kubernetes
+ * documentation). If nothing matches, the result describes the target that was probably intended.
+ * Any cluster domain is accepted.
  */
 public final class ClusterDns {
   private static final String DOMAIN = "svc";
@@ -38,11 +40,12 @@ public final class ClusterDns {
   }
 
   /**
-   * One way to read a name.
+   * One possible interpretation of a host name as pod, Service and namespace.
    *
-   * @param pod the label before the Service; empty where there is none
-   * @param isNamed whether the host names the namespace, and not the search domain of the pod
-   * @param isCertain whether it is a name of the cluster's DNS, whatever exists
+   * @param pod the DNS label before the Service name, or an empty string
+   * @param isNamed whether the namespace comes from the host name instead of the pod's search
+   * domain
+   * @param isCertain whether the host is a fully qualified cluster DNS name
    */
   private record Reading(
       String host,
@@ -60,7 +63,7 @@ public final class ClusterDns {
     }
   }
 
-  /** Resolves a host as one pod does, which knows its own names. */
+  /** Resolves a host from inside a specific pod, whose own names are in its {@code /etc/hosts}. */
   public ResolvedHost resolve(String host, PodIdentity from) {
     String own = from.hostName().orElse("");
     String full = own + "." + from.workload().subdomain() + ".";
@@ -72,7 +75,10 @@ public final class ClusterDns {
         : resolve(host, from.workload());
   }
 
-  /** Resolves a host as a pod of a workload does, unless the host is this pod itself. */
+  /**
+   * Resolves a host from inside any pod of a workload. The per-pod names of a StatefulSet are not
+   * treated as local.
+   */
   public ResolvedHost resolve(String host, Workload from) {
     for (var alias : from.podSpec().itemsAt("hostAliases")) {
       if (alias.textsAt("hostnames").contains(host)) {
@@ -87,7 +93,7 @@ public final class ClusterDns {
         : resolve(host, from.object().namespace());
   }
 
-  /** Resolves a host as pods of a namespace do that have no entries of their own. */
+  /** Resolves a host from a namespace, ignoring {@code /etc/hosts} entries. */
   public ResolvedHost resolve(String host, String namespace) {
     switch (HostForm.of(host)) {
       case LOOPBACK:
@@ -115,7 +121,7 @@ public final class ClusterDns {
     return ResolvedHost.of(host, Kind.OUTSIDE);
   }
 
-  /** Returns the ways to read a name, in the order of the search domains. */
+  /** Returns the possible interpretations of a host name, in search domain order. */
   private static List<Reading> readings(String host, String namespace) {
     boolean isAbsolute = host.endsWith(".");
     String[] labels = (isAbsolute ? host.substring(0, host.length() - 1) : host)
@@ -148,7 +154,8 @@ public final class ClusterDns {
       return null;
     }
     if (reading.pod.isEmpty()) {
-      // Without a written namespace, kafka.lan may as well be a host of the local network.
+      // If the Service has no explicit namespace, kafka.lan could also be a host on the local
+      // network.
       boolean isHere = !reading.isNamed
           || reading.isCertain
           || !service.get().object().namespace().isEmpty()
@@ -170,7 +177,10 @@ public final class ClusterDns {
     return null;
   }
 
-  /** Returns what a name means that is that of a pod, below whatever. */
+  /**
+   * Diagnoses an unresolvable name of the form {@code <pod>.<service>}. Returns null if it does not
+   * look like a pod name.
+   */
   private ResolvedHost missingPod(Reading reading) {
     Optional<Service> service = service(reading.namespace, reading.service);
     boolean isCluster = reading.isCertain || service.isPresent();
@@ -207,7 +217,8 @@ public final class ClusterDns {
   }
 
   /**
-   * A local domain may have one label, such as lan, but hardly a hyphen or nearly the same name.
+   * Distinguishes a wrong Service name from a local domain such as {@code lan}. A label with a
+   * hyphen, or one similar to the workload's Service name, is taken as a Service.
    */
   private boolean isLikeAService(Reading reading, Workload workload) {
     String own = workload.subdomain();
@@ -218,7 +229,9 @@ public final class ClusterDns {
                 && !NearestName.hint(reading.service, List.of(own)).isEmpty());
   }
 
-  /** Returns what a name means that is that of a Service. */
+  /**
+   * Diagnoses an unresolvable Service name. Returns null if it does not look like a Service name.
+   */
   private ResolvedHost missingService(Reading reading) {
     if (reading.isNamed && !reading.isCertain && !isNamespace(reading.namespace)) {
       return null;
@@ -247,7 +260,10 @@ public final class ClusterDns {
             : isKnown && hasWorkloads(reading.namespace) ? Kind.NO_SERVICE : Kind.NOT_IN_BUNDLE);
   }
 
-  /** Returns the full name of a pod; in it, {@code <service>} is one that is still to be made. */
+  /**
+   * Returns the fully qualified name of a pod, with the placeholder {@code <service>} if the pod
+   * has no governing Service.
+   */
   public String fullName(PodIdentity pod) {
     String service = pod.workload().subdomain();
     return fullName(
@@ -255,7 +271,7 @@ public final class ClusterDns {
         pod.namespace());
   }
 
-  /** Returns the full name of what a host means. */
+  /** Returns the fully qualified name of the pod or Service that a host refers to. */
   public String fullName(ResolvedHost host) {
     return host.pod().isPresent()
         ? fullName(host.pod().get())
@@ -270,7 +286,10 @@ public final class ClusterDns {
         ".", name, namespace.isEmpty() ? "<namespace>" : namespace, DOMAIN, domain());
   }
 
-  /** Returns the domain of the Kubernetes cluster: that of the first name in the bundle's files. */
+  /**
+   * Returns the cluster domain, taken from the first fully qualified name in the manifests.
+   * Defaults to {@code cluster.local}.
+   */
   public String domain() {
     for (String text : set.texts().values()) {
       Matcher matcher = CLUSTER_DOMAIN.matcher(text);
@@ -281,7 +300,7 @@ public final class ClusterDns {
     return "cluster.local";
   }
 
-  /** Returns the Service of a name that pods of a namespace find. */
+  /** Looks up a Service by namespace and name. */
   public Optional<Service> service(String namespace, String name) {
     for (Service service : services) {
       if (service.name().equals(name)
@@ -292,7 +311,10 @@ public final class ClusterDns {
     return Optional.empty();
   }
 
-  /** Returns the pod of a workload that has a host name, also where there are fewer pods. */
+  /**
+   * Returns the workload's pod with the given host name, even if its ordinal exceeds the replica
+   * count.
+   */
   private static Optional<PodIdentity> pod(Workload workload, String label) {
     if (!workload.object().is("StatefulSet")) {
       return !label.isEmpty() && workload.podSpec().textAt("hostname").equals(label)
@@ -318,7 +340,9 @@ public final class ClusterDns {
         .anyMatch(each -> K8sObject.maybeSameNamespace(each.object().namespace(), namespace));
   }
 
-  /** Returns whether the bundle knows a namespace, so that it is no domain such as lan. */
+  /**
+   * Returns whether a label is a known namespace, as opposed to a local domain such as {@code lan}.
+   */
   private boolean isNamespace(String name) {
     return name.equals("default")
         || set.objects().stream()

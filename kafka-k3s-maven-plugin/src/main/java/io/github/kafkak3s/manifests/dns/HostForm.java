@@ -3,22 +3,25 @@ package io.github.kafkak3s.manifests.dns;
 import java.util.Locale;
 import java.util.Set;
 
-/** What a host is by its spelling alone. */
+/** Classifies a host by its syntax, without resolving it. */
 public enum HostForm {
-  /** The pod or computer itself: {@code localhost}, {@code 127.0.0.1}, {@code ::1}. */
+  /** A loopback host: {@code localhost}, {@code 127.0.0.1} or {@code ::1}. */
   LOOPBACK,
-  /** Every address of the own pod, to which no other can connect: {@code 0.0.0.0}, {@code ::}. */
+  /**
+   * A wildcard address, {@code 0.0.0.0} or {@code ::}. Servers can bind to it, but other pods
+   * cannot connect to it.
+   */
   WILDCARD,
   IPV4,
   IPV6,
-  /** Anything else; also what is empty. */
+  /** Any other host name, including the empty string. */
   NAME;
 
-  /** The names that the kubelet writes into every {@code /etc/hosts}. */
+  /** The loopback names that the kubelet writes into every pod's {@code /etc/hosts}. */
   private static final Set<String> LOOPBACK_NAMES =
       Set.of("localhost", "ip6-localhost", "ip6-loopback");
 
-  /** Reads a host, an IPv6 address without brackets. */
+  /** Classifies a host. An IPv6 address must be given without brackets. */
   public static HostForm of(String host) {
     if (host.indexOf(':') >= 0) {
       return ofIpv6(host);
@@ -30,14 +33,16 @@ public enum HostForm {
     return LOOPBACK_NAMES.contains(name.toLowerCase(Locale.ROOT)) ? LOOPBACK : NAME;
   }
 
-  /** Returns the host of a server, {@code kafka-0.kafka:9093} or {@code [::1]:9093}. */
+  /**
+   * Returns the host part of an address such as {@code kafka-0.kafka:9093} or {@code [::1]:9093}.
+   */
   public static String withoutPort(String server) {
     int end = server.lastIndexOf(':');
     String host = end < 0 ? server : server.substring(0, end);
     return host.startsWith("[") && host.endsWith("]") ? host.substring(1, host.length() - 1) : host;
   }
 
-  /** Returns whether a host is the pod or computer itself. */
+  /** Returns whether a host is a loopback name or address. */
   public static boolean isLoopback(String host) {
     return of(host) == LOOPBACK;
   }
@@ -47,7 +52,7 @@ public enum HostForm {
     return host.indexOf(':') >= 0 || isIpv4(host);
   }
 
-  /** Java takes addresses of one to four numbers: {@code 127.1}. */
+  /** Accepts one to four numeric parts, as Java does. For example, {@code 127.1} is valid. */
   private static boolean isIpv4(String host) {
     int points = 0;
     char last = '.';
@@ -65,7 +70,7 @@ public enum HostForm {
   private static HostForm ofIpv6(String host) {
     String address = host.indexOf('%') < 0 ? host : host.substring(0, host.indexOf('%'));
     if (address.indexOf('.') >= 0) {
-      // An IPv4 address in the form of an IPv6 address: ::ffff:127.0.0.1.
+      // An IPv4-mapped IPv6 address, such as ::ffff:127.0.0.1.
       HostForm mapped = of(address.substring(address.lastIndexOf(':') + 1));
       return mapped == LOOPBACK ? LOOPBACK : IPV6;
     }

@@ -7,11 +7,12 @@ import io.github.kafkak3s.manifests.objects.Workload;
 import java.util.Optional;
 
 /**
- * What a host leads to.
+ * The result of resolving a host name against the manifests.
  *
- * @param namespace the namespace in which it was looked for; empty where that is not written
- * @param service the Service that the name means, if the bundle has it
- * @param pod the pod that the name means, even if it does not exist or the name does not resolve
+ * @param namespace the namespace that was searched, or an empty string if unspecified
+ * @param service the Service that the name refers to, if it is in the bundle
+ * @param pod the pod that the name refers to, even if the pod does not exist or the name does not
+ * resolve
  */
 public record ResolvedHost(
     String host,
@@ -19,35 +20,43 @@ public record ResolvedHost(
     String namespace,
     Optional<Service> service,
     Optional<PodIdentity> pod) {
-  /** The kinds of targets, and of names that lead nowhere. */
+  /** The type of target that a host resolves to, or the reason why it does not resolve. */
   public enum Kind {
-    /** The pod or computer itself. */
+    /** A loopback name or address. */
     LOOPBACK,
-    /** Every address of the own pod, to which no other can connect. */
+    /** A wildcard address, which other pods cannot connect to. */
     WILDCARD,
     /** An IP address. */
     ADDRESS,
-    /** A name in the pod's own {@code /etc/hosts}: of its own, or of {@code hostAliases}. */
+    /**
+     * A name in the pod's {@code /etc/hosts}: the pod's own host name or a {@code hostAliases}
+     * entry.
+     */
     HOSTS_FILE,
-    /** A Service: its own address, or the pods behind a headless one. */
+    /** A Service. Resolves to the cluster IP, or to the pod IPs if the Service is headless. */
     SERVICE,
-    /** A pod, below the Service that governs it. */
+    /** A pod, qualified with its governing Service. */
     POD,
-    /** The bare name of a pod, which no other pod can resolve. */
+    /** An unqualified pod name, which other pods cannot resolve. */
     BARE_POD,
-    /** A pod that does not exist, below a Service of pods. */
+    /** A pod name with a valid Service, but no such pod exists. */
     NO_SUCH_POD,
-    /** A pod below a Service that is not the one in its {@code serviceName} or selects others. */
+    /**
+     * A pod name qualified with a Service that is not its {@code serviceName} or does not select
+     * it.
+     */
     BELOW_OTHER_SERVICE,
-    /** A pod or Service that the bundle has in another namespace. */
+    /** A pod or Service that exists in the bundle, but in a different namespace. */
     OTHER_NAMESPACE,
-    /** A name of the cluster's DNS, whose Service the bundle lacks. */
+    /** A cluster DNS name whose Service is missing from the bundle. */
     NO_SERVICE,
-    /** A name of the cluster's DNS in a namespace, or of a Service, that the bundle may lack. */
+    /** A cluster DNS name whose Service or namespace may be defined outside the bundle. */
     NOT_IN_BUNDLE,
-    /** One label that no Service bears: at most a host of the local network. */
+    /**
+     * A single-label name that matches no Service. It could only be a host on the local network.
+     */
     UNKNOWN_LABEL,
-    /** A host outside of the Kubernetes cluster, or one that cannot be known. */
+    /** A host outside the Kubernetes cluster, or a host that cannot be classified. */
     OUTSIDE
   }
 
@@ -55,12 +64,14 @@ public record ResolvedHost(
     return new ResolvedHost(host, kind, "", Optional.empty(), Optional.empty());
   }
 
-  /** Returns whether the cluster's DNS resolves it, to a Service or pod of the bundle. */
+  /** Returns whether the cluster DNS resolves the host to a Service or pod in the bundle. */
   public boolean resolves() {
     return kind == Kind.SERVICE || kind == Kind.POD;
   }
 
-  /** Returns whether at most the cluster's DNS resolves it, so that it is of no use outside. */
+  /**
+   * Returns whether the host is a cluster-internal DNS name, which external clients cannot resolve.
+   */
   public boolean isOfCluster() {
     return switch (kind) {
       case SERVICE,
@@ -74,13 +85,16 @@ public record ResolvedHost(
     };
   }
 
-  /** Returns whether it means a pod or Service of the bundle, even a pod that is not there. */
+  /**
+   * Returns whether the host refers to a pod or Service of the bundle, even if that pod does not
+   * exist.
+   */
   public boolean isOfBundle() {
     return kind == Kind.LOOPBACK
         || kind != Kind.OTHER_NAMESPACE && (pod.isPresent() || service.isPresent());
   }
 
-  /** Returns whether it means pods of a workload, even if the name does not resolve. */
+  /** Returns whether the host refers to pods of the workload, even if the name does not resolve. */
   public boolean means(Workload workload) {
     return pod.isPresent()
         ? pod.get().workload().equals(workload)
@@ -88,8 +102,8 @@ public record ResolvedHost(
   }
 
   /**
-   * Returns the pods' port that a connection reaches; empty where it does not lead to the workload,
-   * or the Service does not have the port.
+   * Returns the pod port that a connection to {@code port} reaches. Returns empty if the host does
+   * not point to the workload or the Service lacks the port.
    */
   public Optional<Integer> portOf(Workload workload, int port) {
     if (pod.isPresent()) {
@@ -112,8 +126,8 @@ public record ResolvedHost(
   }
 
   /**
-   * Returns whether its Service takes connections on a port, as far as it is known: a headless one
-   * leads to the pods' own ports, an external name to another host.
+   * Returns false only if the host is a Service that is known not to expose the port. Headless and
+   * ExternalName Services do not restrict ports.
    */
   public boolean isServed(int port) {
     if (kind != Kind.SERVICE

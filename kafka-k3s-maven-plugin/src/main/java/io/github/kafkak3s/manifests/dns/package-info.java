@@ -1,2 +1,2 @@
-/** What the host names of a bundle lead to, as its pods see them. */
+/** Models Kubernetes DNS resolution for the host names in a bundle. */
 package io.github.kafkak3s.manifests.dns;

@@ -3,15 +3,15 @@ package io.github.kafkak3s.manifests.files;
 import io.github.kafkak3s.core.yaml.YamlNode;
 
 /**
- * Documents of which SOPS has encrypted more than the data, so that it cannot be told which object
- * they are: without {@code encrypted_regex} it encrypts every value.
+ * Detects SOPS documents whose kind or name is encrypted, so that the object cannot be identified.
+ * Without {@code encrypted_regex}, SOPS encrypts every value.
  */
 public final class EncryptedDocument {
   private static final String BEGINNING = "ENC[";
 
   private EncryptedDocument() {}
 
-  /** Returns whether a document is encrypted, its kind or its name included. */
+  /** Returns whether a document is SOPS-encrypted and its kind or name is unreadable. */
   public static boolean is(YamlNode document) {
     return document.at("sops") != null
         && (document.textAt("kind").isEmpty()

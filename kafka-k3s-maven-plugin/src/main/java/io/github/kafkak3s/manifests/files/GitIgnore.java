@@ -8,15 +8,16 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.regex.PatternSyntaxException;
 
-/** The files that the {@code .gitignore} files of a repository keep out of it. */
+/** Matches files against the {@code .gitignore} files of a repository. */
 final class GitIgnore {
-  /** With more of them a comparison may take long. */
+  /** Patterns with more wildcards are skipped, because matching them can be slow. */
   private static final int MAX_STARS = 4;
 
   private GitIgnore() {}
 
   /**
-   * Returns whether Git ignores a file, which need not exist. The nearest, last pattern decides.
+   * Returns whether Git ignores a file, which need not exist. The last matching pattern in the
+   * nearest {@code .gitignore} wins.
    */
   static boolean ignores(Path file) {
     Path full = file.toAbsolutePath().normalize();

@@ -3,7 +3,7 @@ package io.github.kafkak3s.manifests.files;
 import io.github.kafkak3s.core.diagnostics.Rule;
 import io.github.kafkak3s.core.diagnostics.RuleTable;
 
-/** The rules that speak while manifests are read, before there is anything to judge. */
+/** The rules that are reported while parsing manifests, before the model is built. */
 public final class ManifestRules {
   public static final Rule DUPLICATE_OBJECT = RuleTable.rule("KK1005");
   public static final Rule NOT_A_MANIFEST = RuleTable.rule("KK1008");

@@ -30,16 +30,15 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 
 /**
- * The manifests of one deployment, lists taken apart.
+ * The parsed manifests of one deployment. {@code List} objects are flattened into their items.
  *
- * @param directory how the user knows the directory; empty for the one that everything is relative
- *     to
- * @param texts the text of each file by its name as places have it, sorted
- * @param objects its objects, in the order of files and lines
- * @param otherDocuments documents that are no Kubernetes objects
- * @param kustomizations what says which files belong to it
- * @param kustomized what they have made of the objects
- * @param sharedFiles the texts of files of other bundles from which it has objects, by name
+ * @param directory the display name of the directory, or an empty string for the base directory
+ * @param texts the content of each file, by the file name used in source locations
+ * @param objects the Kubernetes objects, in file and line order
+ * @param otherDocuments the YAML documents that are not Kubernetes objects
+ * @param kustomizations the kustomizations that define which files are included
+ * @param kustomized the result of evaluating the kustomizations
+ * @param sharedFiles the content of files in other bundles that contribute objects, by file name
  */
 public record ManifestSet(
     String directory,
@@ -51,7 +50,7 @@ public record ManifestSet(
     SortedMap<String, String> sharedFiles) {
   private static final String KUSTOMIZE = "kustomize.config.k8s.io";
 
-  /** The fields that an update cannot change, by kind. */
+  /** The immutable fields of each kind. */
   private static final Map<String, String> IMMUTABLE = Map.of(
       "DaemonSet", "spec/selector",
       "Deployment", "spec/selector",
@@ -73,11 +72,11 @@ public record ManifestSet(
   }
 
   /**
-   * Makes a set of the documents of files.
+   * Creates a set from parsed files.
    *
-   * @param directory how the user knows the directory
-   * @param texts the text of each file by its name
-   * @param documents the documents of each file by its name, in the order of the files
+   * @param directory the display name of the directory
+   * @param texts the content of each file, by file name
+   * @param documents the YAML documents of each file, by file name and in file order
    */
   public static ManifestSet of(
       String directory, Map<String, String> texts, Map<String, List<YamlNode>> documents) {
@@ -124,7 +123,8 @@ public record ManifestSet(
         object -> ids.add(String.join("/", object.kind(), object.namespace(), object.name())));
     applied.removeIf(object -> isMade(object, ids));
     SortedMap<String, String> texts = new TreeMap<>(listed.texts());
-    // Findings stand in the files of ConfigMaps, and comments there suppress them.
+    // Keep the source files of generated ConfigMaps: findings and suppression comments refer to
+    // them.
     for (K8sObject object : kustomized.changed()) {
       for (YamlScalar value : object.node().scalarsAt("data")) {
         if (listed.data().containsKey(value.file())) {
@@ -138,8 +138,8 @@ public record ManifestSet(
   }
 
   /**
-   * Returns whether a controller makes an object of another one of the set: {@code kubectl get all}
-   * prints the pods of a StatefulSet too.
+   * Returns whether an object is managed by a controller in the same set. For example, the output
+   * of {@code kubectl get all} includes the pods of a StatefulSet.
    */
   private static boolean isMade(K8sObject object, Set<String> ids) {
     return object.node().itemsAt("metadata", "ownerReferences").stream()
@@ -148,9 +148,7 @@ public record ManifestSet(
             String.join("/", owner.textAt("kind"), object.namespace(), owner.textAt("name"))));
   }
 
-  /**
-   * Makes a set of a compiled bundle, whose files are known by a directory's name before theirs.
-   */
+  /** Parses a compiled bundle. File names are prefixed with {@code directory}. */
   public static ManifestSet of(Bundle bundle, String directory, Findings findings) {
     SortedMap<String, String> texts = new TreeMap<>();
     for (Map.Entry<String, String> file : bundle.files().entrySet()) {
@@ -160,19 +158,22 @@ public record ManifestSet(
   }
 
   /**
-   * Returns whether a kustomization makes another object of one in a way that is not followed, so
-   * that what is applied is not known.
+   * Returns whether a kustomization modifies the object in a way that cannot be evaluated, so the
+   * applied object is unknown.
    */
   public boolean isChanged(K8sObject object) {
     return kustomized.unfollowed().containsKey(object);
   }
 
-  /** Returns whether Kustomize reads it, also as part of Flux or Argo CD: it is strict. */
+  /**
+   * Returns whether the manifests go through Kustomize, directly or through Flux or Argo CD.
+   * Kustomize parses more strictly than kubectl.
+   */
   public boolean isBuilt() {
     return !kustomizations.isEmpty() || objects.stream().anyMatch(K8sObject::isOfFlux);
   }
 
-  /** Returns all objects, also those in files that no kustomization lists. */
+  /** Returns all objects, including objects in files that no kustomization lists. */
   public List<K8sObject> written() {
     Set<K8sObject> all = new LinkedHashSet<>(objects);
     all.addAll(kustomized.unlisted());
@@ -180,8 +181,8 @@ public record ManifestSet(
   }
 
   /**
-   * Returns the kustomization of its directory where that changes objects: what runs is not what
-   * their files say.
+   * Returns the directory's kustomization if it modifies objects, so that the applied objects
+   * differ from their source files.
    */
   public Optional<K8sObject> builder() {
     for (K8sObject kustomization : kustomizations) {
@@ -193,22 +194,24 @@ public record ManifestSet(
     return Optional.empty();
   }
 
-  /** Returns this set as if the kustomizations had only listed the objects. */
+  /**
+   * Returns a copy with the objects as written in their files, without Kustomize transformations.
+   */
   public ManifestSet asWritten() {
     Set<K8sObject> all = new LinkedHashSet<>();
     objects.forEach(object -> all.add(object.written()));
     return with(List.copyOf(all), Kustomized.NOTHING, sharedFiles);
   }
 
-  /** Returns this set as if the files that no kustomization lists were applied as well. */
+  /** Returns a copy that also includes the files that no kustomization lists. */
   public ManifestSet withUnlisted() {
     return with(written(), kustomized, sharedFiles);
   }
 
   /**
-   * Returns this set with objects of other bundles.
+   * Returns a copy that also includes objects from other bundles.
    *
-   * @param texts the files that they stand in, by name
+   * @param texts the content of the files that define those objects, by file name
    */
   ManifestSet with(Collection<K8sObject> others, SortedMap<String, String> texts) {
     List<K8sObject> all = new ArrayList<>(objects);
@@ -266,7 +269,7 @@ public record ManifestSet(
     return Optional.ofNullable(found);
   }
 
-  /** Returns each object once, as {@code kubectl apply} leaves it. */
+  /** Returns the objects with duplicates resolved as {@code kubectl apply} would resolve them. */
   public List<K8sObject> distinct() {
     Map<String, K8sObject> distinct = new LinkedHashMap<>();
     for (K8sObject object : objects) {
@@ -276,7 +279,9 @@ public record ManifestSet(
     return List.copyOf(distinct.values());
   }
 
-  /** Returns the later of two definitions, unless the API server rejects it as a change. */
+  /**
+   * Returns the later of two definitions, or the first if the later one changes an immutable field.
+   */
   private static K8sObject applied(K8sObject first, K8sObject later) {
     String fields = first.node().textAt("immutable").equals("true")
         ? "data stringData binaryData"
@@ -291,12 +296,15 @@ public record ManifestSet(
     return later;
   }
 
-  /** Returns the workloads: whatever makes pods, in order. */
+  /** Returns all objects that create pods, in order. */
   public List<Workload> workloads() {
     return distinct().stream().flatMap(object -> object.workload().stream()).toList();
   }
 
-  /** Returns whether all objects of a kind that are applied with it are in it. */
+  /**
+   * Returns whether the set is complete for a kind, meaning that no external resource may add
+   * objects of that kind.
+   */
   public boolean hasAll(String kind) {
     return !kustomized.external().containsValue("") && !kustomized.external().containsValue(kind);
   }

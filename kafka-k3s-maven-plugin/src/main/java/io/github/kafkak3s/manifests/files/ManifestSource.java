@@ -16,17 +16,17 @@ import java.util.TreeMap;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicLong;
 
-/** The files of one bundle that is not parsed yet; holding many costs little. */
+/** The files of one bundle, parsed on demand so that many bundles can be held in memory. */
 public final class ManifestSource {
   private final String directory;
   private final SortedMap<String, Path> files;
 
-  /** The files of its tree that only generators read, and those that Git ignores. */
+  /** The files in the tree that are only inputs to Kustomize generators. */
   private final Set<String> data;
 
   private final Set<String> ignored;
 
-  /** Files that were loaded to be searched: a character for each byte. */
+  /** File contents loaded for text search, decoded with one character per byte. */
   private final Map<String, String> loaded = new ConcurrentHashMap<>();
 
   private Parsed shared;
@@ -42,31 +42,32 @@ public final class ManifestSource {
   }
 
   /**
-   * Finds the bundles at or below a directory, sorted by name. Directories whose names begin with a
-   * dot, what this plugin writes (reports, brokers' files) and charts of Helm are left out; a chart
-   * is said to be (KK1015).
+   * Finds the bundles in and below a directory, sorted by name. Skips hidden directories, the
+   * plugin's own output (reports and broker data) and Helm charts. Helm charts are reported as
+   * KK1015.
    *
-   * @param directory the directory, or one file
-   * @param displayName how the user knows it; empty where places are to be relative to it
+   * @param directory the directory, or a single file
+   * @param displayName the path to show in messages, or an empty string to make locations relative
+   * to the directory
    */
   public static List<ManifestSource> find(Path directory, String displayName, Findings findings) {
     return new ManifestTree(findings).find(directory, displayName);
   }
 
-  /** Returns how the user knows its directory; empty for the one that everything is relative to. */
+  /** Returns the display name of the directory, or an empty string for the base directory. */
   public String directory() {
     return directory;
   }
 
-  /** Returns the files by the names that the user knows them by. */
+  /** Returns the files by display name. */
   public SortedMap<String, Path> files() {
     return files;
   }
 
   /**
-   * Loads its files, so that they can be searched.
+   * Loads the files into memory for text search.
    *
-   * @param left how many bytes may still be loaded
+   * @param left the remaining byte budget, shared by all bundles
    */
   void load(AtomicLong left) {
     files.forEach((name, path) -> {
@@ -76,12 +77,12 @@ public final class ManifestSource {
           loaded.put(name, new String(Files.readAllBytes(path), StandardCharsets.ISO_8859_1));
         }
       } catch (IOException e) {
-        // The reader of the bundle reports it.
+        // The error is reported later, when the bundle is parsed.
       }
     });
   }
 
-  /** Returns whether a loaded file has a word, which is ASCII. */
+  /** Returns whether any loaded file contains the given ASCII text. */
   boolean mentions(String word) {
     return loaded.values().stream().anyMatch(file -> file.contains(word));
   }
@@ -92,7 +93,7 @@ public final class ManifestSource {
     return parsed.set();
   }
 
-  /** Reads its files for several bundles, and keeps what they hold. */
+  /** Parses the files and caches the result for use by other bundles. */
   ManifestSet share() {
     return parsed(true).set();
   }

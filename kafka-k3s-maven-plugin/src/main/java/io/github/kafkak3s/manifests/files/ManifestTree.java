@@ -27,13 +27,13 @@ import java.util.TreeMap;
 import java.util.stream.Stream;
 
 /**
- * The directories of manifests below one directory, and which of them a kustomization joins. A
- * directory that another one's kustomization names is part of that bundle, not one by itself.
+ * Scans a directory tree and groups its manifest directories into bundles. A directory that another
+ * kustomization references belongs to that kustomization's bundle.
  */
 public final class ManifestTree {
   private static final int MAX_DEPTH = 32;
 
-  /** The depth of a directory whose own directories are not read. */
+  /** A depth value that makes {@code visit} skip subdirectories. */
   private static final int ALONE = MAX_DEPTH + 1;
 
   private static final String CHART = "Chart.yaml";
@@ -44,13 +44,13 @@ public final class ManifestTree {
   private final SortedMap<String, Path> files = new TreeMap<>();
   private final SortedMap<String, Directory> directories = new TreeMap<>();
 
-  /** The directories whose kustomizations name a file, by its name. */
+  /** For each file, the directories whose kustomizations reference it. */
   private final Map<String, Set<String>> claims = new HashMap<>();
 
-  /** The files that only generators read. */
+  /** The files that are only inputs to Kustomize generators. */
   private final Set<String> data = new HashSet<>();
 
-  /** The files that kustomizations name and Git ignores, if they are absent or hold data. */
+  /** The missing files and generator inputs that kustomizations reference but Git ignores. */
   private final Set<String> ignored = new HashSet<>();
 
   ManifestTree(Findings findings) {
@@ -58,11 +58,11 @@ public final class ManifestTree {
   }
 
   /**
-   * A directory that holds manifests itself.
+   * A directory that directly contains manifests.
    *
-   * @param path where it is
-   * @param files the names that the user knows its files by
-   * @param kustomizations what each of its kustomizations names; there may be none
+   * @param path the directory's path
+   * @param files the display names of its files
+   * @param kustomizations the files referenced by each of its kustomizations; may be empty
    */
   private record Directory(Path path, Set<String> files, List<KustomizeFiles> kustomizations) {}
 
@@ -103,7 +103,7 @@ public final class ManifestTree {
         add(name, covered, sources);
       }
     });
-    // Kustomizations that name each other in a ring leave none outside.
+    // If kustomizations reference each other in a cycle, none of them is a root.
     directories.keySet().stream()
         .filter(name -> !parts.contains(name))
         .forEach(name -> add(name, covered, sources));
@@ -112,7 +112,7 @@ public final class ManifestTree {
     return List.copyOf(sources);
   }
 
-  /** Notes a file that the kustomization of a directory names, whatever its name ends with. */
+  /** Records a file referenced by a directory's kustomization, regardless of its extension. */
   private void claim(String name, String file, boolean isData) {
     claims.computeIfAbsent(file, each -> new HashSet<>()).add(name);
     Path directory = directories.get(name).path;
@@ -121,7 +121,7 @@ public final class ManifestTree {
         if (Files.isRegularFile(path) && isInside(path, directory)) {
           files.put(file, path);
         }
-        // Where Git ignores the kustomization as well, it says nothing about the file.
+        // If Git also ignores the kustomization, it is not significant that it ignores the file.
         if (GitIgnore.ignores(path)
             && !GitIgnore.ignores(directory.resolve("kustomization.yaml"))) {
           ignored.add(file);
@@ -130,7 +130,9 @@ public final class ManifestTree {
     }
   }
 
-  /** Kustomize follows no link out of the directory. */
+  /**
+   * Checks the real path, because Kustomize does not follow symbolic links out of the directory.
+   */
   private static boolean isInside(Path file, Path directory) {
     try {
       return file.toRealPath().startsWith(directory.toRealPath());
@@ -151,7 +153,7 @@ public final class ManifestTree {
     }
   }
 
-  /** Adds the files of a directory that are not those of another kustomization alone. */
+  /** Collects the files of a directory, except files referenced only by other kustomizations. */
   private void collect(String name, SortedMap<String, Path> of, Set<String> seen) {
     Directory directory = directories.get(name);
     if (directory == null || !seen.add(name)) {
@@ -181,7 +183,10 @@ public final class ManifestTree {
     }
   }
 
-  /** Unlisted files beside listed ones are reported (KK9005), and are no bundle by themselves. */
+  /**
+   * Collects unlisted files next to listed files. They are reported as KK9005 and do not form a
+   * separate bundle.
+   */
   private void collectUnlisted(
       String name, String below, SortedMap<String, Path> of, Set<String> seen) {
     Directory directory = directories.get(below);
@@ -198,7 +203,7 @@ public final class ManifestTree {
     return path != null;
   }
 
-  /** Reads the kustomizations outside of the tree that others build on, as Kustomize does. */
+  /** Reads the base kustomizations that are referenced from the tree but located outside it. */
   private void visitBases() {
     Deque<String> open = new ArrayDeque<>(directories.keySet());
     while (!open.isEmpty()) {
@@ -218,7 +223,7 @@ public final class ManifestTree {
     }
   }
 
-  /** Returns where a name leads from a directory; empty where no file can have that name. */
+  /** Resolves a display name against a directory. Returns empty if the name is not a valid path. */
   private static Optional<Path> path(Path directory, String name, String other) {
     try {
       String way = Path.of(name).relativize(Path.of(other)).toString();
@@ -277,7 +282,7 @@ public final class ManifestTree {
     }
   }
 
-  /** Returns whether a directory is where this plugin writes its reports and runs its brokers. */
+  /** Returns whether a directory is the plugin's own directory for reports and local brokers. */
   private static boolean isOutput(Path directory) {
     return directory.endsWith("kafka-k3s")
         && directory.toAbsolutePath().normalize().endsWith(OUTPUT);

@@ -19,24 +19,26 @@ import java.util.Set;
 import java.util.regex.Pattern;
 
 /**
- * Reads directories of manifests. Every directory that holds manifests itself is one bundle;
- * directories that a kustomization joins are one together. What cannot be read is a finding of
- * KK1008, never skipped.
+ * Reads directories of manifests. Each directory that directly contains manifests is one bundle,
+ * and directories joined by a kustomization form a single bundle. Unreadable files are always
+ * reported as KK1008.
  */
 public final class Manifests {
   private static final String REJECTED =
       "kubectl rejects the file; Kustomize, Argo CD and Flux reject the whole directory";
 
-  /** What YAML 1.1 counts lines by. */
+  /** The line breaks defined by YAML 1.1. */
   private static final Pattern LINE_BREAK = Pattern.compile("\\r\\n|[\\n\\r\\u0085\\u2028\\u2029]");
 
   private Manifests() {}
 
   /**
-   * Reads every bundle at or below a directory at once; {@link ManifestSource} reads one at a time.
+   * Reads all bundles in and below a directory. Use {@link ManifestSource} to read them one at a
+   * time.
    *
-   * @param directory the directory, or one file
-   * @param displayName how the user knows it; empty where places are to be relative to it
+   * @param directory the directory, or a single file
+   * @param displayName the path to show in messages, or an empty string to make locations relative
+   * to the directory
    */
   public static List<ManifestSet> read(Path directory, String displayName, Findings findings) {
     List<ManifestSource> sources = ManifestSource.find(directory, displayName, findings);
@@ -46,12 +48,12 @@ public final class Manifests {
         .toList();
   }
 
-  /** Makes a set of texts by the names that the user knows the files by. */
+  /** Parses manifests from file contents, keyed by display name. */
   public static ManifestSet parse(String directory, Map<String, String> texts, Findings findings) {
     return parse(directory, texts, Map.of(), Set.of(), findings);
   }
 
-  /** Makes a set of texts and of what else {@link ListedFiles} has. */
+  /** Parses manifests, with generator inputs and Git-ignored files as in {@link ListedFiles}. */
   static ManifestSet parse(
       String directory,
       Map<String, String> texts,
@@ -88,7 +90,10 @@ public final class Manifests {
     return set;
   }
 
-  /** Kustomize joins annotations that are there twice, and rejects every other key. */
+  /**
+   * Builds the finding for a duplicate key. Kustomize merges duplicate {@code annotations} and
+   * rejects any other duplicate key.
+   */
   private static Finding duplicateKey(Finding fault, boolean isBuilt, String[] lines) {
     Place place = fault.place();
     if (FileNames.isKustomization(place.file())) {
@@ -108,7 +113,7 @@ public final class Manifests {
     return new Finding(rule, rule.severity(), fault.place(), fault.message(), fault.help());
   }
 
-  /** Hands on what a reader found as findings of KK1008. */
+  /** Reports read errors as KK1008 findings. */
   static void reject(Findings faults, Findings findings) {
     faults.sorted().forEach(fault -> findings.add(ofRule(ManifestRules.NOT_A_MANIFEST, fault)));
   }

@@ -9,17 +9,20 @@ import java.nio.file.Path;
 import java.util.List;
 
 /**
- * Knows by their own marks what this plugin writes beside manifests, wherever it lies: reports of a
- * lint or a rehearsal, and directories in which brokers run.
+ * Recognizes the plugin's own output by its content, so that it is not linted as manifests: lint
+ * reports, rehearsal reports and the directories of local brokers.
  */
 public final class PluginFiles {
-  /** The file that marks a directory in which a cluster runs, or ran. */
+  /** The name of the marker file in the directory of a local cluster. */
   public static final String RUN_MARK = "kafka-k3s.mark";
 
-  /** GitLab's name for a list that has no mark of its own; no manifest is a list. */
+  /**
+   * The name of the GitLab report, which has no identifying header. It is a JSON array, which a
+   * manifest never is.
+   */
   private static final String GITLAB = "gl-code-quality-report.json";
 
-  /** What reports begin with, blanks left out. */
+  /** The prefixes that identify reports, with whitespace removed. */
   private static final List<String> BEGINNINGS = List.of(
       "{\"apiVersion\":\"kafka-k3s/lint/",
       "{\"apiVersion\":\"kafka-k3s/rehearsal/",
@@ -29,12 +32,12 @@ public final class PluginFiles {
 
   private PluginFiles() {}
 
-  /** Returns whether brokers run in a directory, or ran. */
+  /** Returns whether a directory belongs to a running or stopped local cluster. */
   static boolean isRun(Path directory) {
     return Files.isRegularFile(directory.resolve(RUN_MARK), LinkOption.NOFOLLOW_LINKS);
   }
 
-  /** Returns whether a file is a report; of what cannot be read it is not known. */
+  /** Returns whether a file is one of the plugin's reports. Returns false for unreadable files. */
   static boolean isReport(Path file) {
     String name = file.getFileName().toString();
     if (!name.endsWith(".json") || !Files.isRegularFile(file)) {

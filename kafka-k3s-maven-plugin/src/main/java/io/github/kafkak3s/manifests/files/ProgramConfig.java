@@ -8,26 +8,26 @@ import io.github.kafkak3s.manifests.objects.K8sObject;
 import java.util.Set;
 
 /**
- * Files that programs read, in the form of a manifest: of eksctl, kind, k3d, kubeadm, Skaffold,
- * Backstage and others. No API server could store them as they are.
+ * Detects tool configuration files that look like manifests but cannot be applied to an API server,
+ * such as those for eksctl, kind, k3d, kubeadm, Skaffold and Backstage.
  */
 final class ProgramConfig {
   private static final Set<String> OF_OBJECTS =
       Set.of("apiVersion", "kind", "metadata", "spec", "status", "data");
 
-  /** A kafka.yaml among manifests is reported as one. */
+  /** The API group of kafka.yaml, which is reported separately when found among manifests. */
   private static final String KAFKA_YAML = "kafka-k3s";
 
   private ProgramConfig() {}
 
-  /** Returns whether an object is for a program, not for the API server. */
+  /** Returns whether an object is a tool's configuration file and not a Kubernetes resource. */
   static boolean is(K8sObject object) {
     String version = object.node().textAt("apiVersion");
     if (ApiFields.known().kind(version, object.kind()).isPresent()
         || object.group().equals(KAFKA_YAML)) {
       return false;
     }
-    // The groups of custom resources are domains, which have a dot.
+    // The API group of a custom resource is a domain name, so it contains a dot.
     return object.group().indexOf('.') < 0 && !isOwn(object)
         || hasOwnMetadata(object)
         || hasOwnFields(object) && (object.name().isEmpty() || !isOwn(object));
@@ -37,14 +37,19 @@ final class ProgramConfig {
     return ApiGroups.isBuiltIn(object.group()) || object.group().endsWith(".k8s.io");
   }
 
-  /** Custom resources say below {@code spec} what is wanted. */
+  /**
+   * Returns whether an object has non-standard top-level fields. Custom resources use {@code spec}.
+   */
   private static boolean hasOwnFields(K8sObject object) {
     return object.node().at("spec") == null
         && object.node().at("data") == null
         && !OF_OBJECTS.containsAll(object.node().byName().keySet());
   }
 
-  /** Returns whether metadata has fields that are none of Kubernetes' and no misspelt ones. */
+  /**
+   * Returns whether {@code metadata} has a field that is neither a Kubernetes field nor a likely
+   * typo of one.
+   */
   private static boolean hasOwnMetadata(K8sObject object) {
     if (object.node().at("metadata") instanceof YamlMap metadata) {
       Set<String> fields = ApiFields.known()

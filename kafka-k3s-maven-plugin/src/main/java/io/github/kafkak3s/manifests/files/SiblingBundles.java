@@ -27,29 +27,33 @@ import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Predicate;
 
 /**
- * What the bundles of one tree are to each other: people keep a deployment in a directory for each
- * kind, and what several deployments share in a directory of its own. A bundle with pods is
- * completed by what its pods need by name and stands elsewhere in the tree, the nearest first, and
- * by what selects them and stands where no pods are, or above them. Bundles that hold a thing
- * themselves keep their own. Several threads may ask at once.
+ * Completes a bundle with related objects from other directories of the same tree. Repositories
+ * often use one directory per kind, or a separate directory for shared objects.
+ *
+ * <p>A bundle with pods receives the objects that its pods reference by name, from the nearest
+ * directory. It also receives objects that select its pods, from parent directories and directories
+ * without pods. A bundle's own definition always wins. This class is thread-safe.
  */
 public final class SiblingBundles {
-  /** How many bytes are searched; what a larger tree holds beyond is not found. */
+  /** The maximum number of bytes to search. Files beyond this limit are not searched. */
   private static final long MAX_TEXT = 64L << 20;
 
-  /** How many bundles are read to see what they have for others. */
+  /** The maximum number of sibling bundles to parse. */
   private static final int MAX_READ = 500;
 
-  /** How many of them are asked for one name. */
+  /** The maximum number of bundles to search for one object name. */
   private static final int MAX_ASKED = 100;
 
-  /** How many objects of others all bundles have at most for what they select, in equal shares. */
+  /**
+   * The maximum number of objects imported because of their selectors, divided equally among
+   * bundles.
+   */
   private static final int MAX_TAKEN = 10_000;
 
   private final List<ManifestSource> all = new ArrayList<>();
   private final Map<String, ManifestSource> withPods = new HashMap<>();
 
-  /** Bundles without pods by the directory that they are for: the nearest above that has pods. */
+  /** Bundles without pods, keyed by the nearest ancestor directory whose subtree has pods. */
   private final Map<String, List<ManifestSource>> parts = new HashMap<>();
 
   private final Map<String, List<K8sObject>> named = new ConcurrentHashMap<>();
@@ -59,13 +63,13 @@ public final class SiblingBundles {
   private final AtomicInteger reads = new AtomicInteger();
 
   /**
-   * An object as a bundle with pods sees it.
+   * An object that another bundle may import.
    *
-   * @param isFor whether it is about the pods of a workload, or about their namespace
+   * @param isFor tests whether the object applies to a workload's pods or namespace
    */
   private record Part(K8sObject object, Predicate<Workload> isFor) {}
 
-  /** Looks at the bundles of one tree. */
+  /** Indexes the bundles of one directory tree. */
   public SiblingBundles(Collection<ManifestSource> sources) {
     if (sources.size() < 2) {
       return;
@@ -93,7 +97,7 @@ public final class SiblingBundles {
     }
   }
 
-  /** Returns a directory and those above it, the nearest first. */
+  /** Returns a directory and its ancestors, nearest first. */
   private static List<String> upwards(String directory) {
     List<String> directories = new ArrayList<>(List.of(directory));
     for (String each = directory; !each.isEmpty(); ) {
@@ -103,7 +107,7 @@ public final class SiblingBundles {
     return directories;
   }
 
-  /** Returns a bundle with what belongs to it and stands elsewhere. */
+  /** Returns the bundle extended with related objects from other directories. */
   public ManifestSet complete(ManifestSet set) {
     List<Workload> workloads = all.isEmpty() ? List.of() : set.workloads();
     if (workloads.isEmpty()) {
@@ -169,7 +173,7 @@ public final class SiblingBundles {
     return above.isEmpty() || directory.equals(above) || directory.startsWith(above + "/");
   }
 
-  /** Returns the object of a name that has the most of its directory in common with a bundle. */
+  /** Returns the named object whose path shares the longest prefix with the bundle's directory. */
   private Optional<K8sObject> nearest(ManifestSet set, String kind, String namespace, String name) {
     return named.computeIfAbsent(kind + "/" + name, key -> named(kind, name)).stream()
         .filter(object -> K8sObject.maybeSameNamespace(object.namespace(), namespace)
@@ -185,7 +189,10 @@ public final class SiblingBundles {
     return shared.length();
   }
 
-  /** Returns the objects of a name, and those of operators that speak of it: they may make it. */
+  /**
+   * Returns the objects with the given kind and name. If there are none, returns the custom
+   * resources that mention the name, since an operator may create the object.
+   */
   private List<K8sObject> named(String kind, String name) {
     List<K8sObject> found = new ArrayList<>();
     List<K8sObject> makers = new ArrayList<>();

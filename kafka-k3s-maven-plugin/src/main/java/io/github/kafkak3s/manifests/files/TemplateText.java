@@ -5,20 +5,23 @@ import io.github.kafkak3s.core.diagnostics.Place;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
-/** Explains why a file is no YAML: it is a template of Helm or of another program. */
+/** Improves YAML syntax errors for files that are unrendered templates, such as Helm templates. */
 final class TemplateText {
   private static final Pattern HELM = Pattern.compile(
       "\\{\\{[^}]*"
           + "(?:\\.(?:Capabilities|Chart|Files|Release|Values)\\b|\\b(?:define|include|toYaml|tpl)\\b)");
 
-  /** Where a value or a line of YAML begins, outside of quotes. */
+  /** Matches a template marker at the start of an unquoted YAML value or line. */
   private static final Pattern OTHER = Pattern.compile("^\\s*(?:- +)?(?:[^\"'#]+: +)?\\{[{%]");
 
   private static final Pattern START = Pattern.compile("\\{[{%]");
 
   private TemplateText() {}
 
-  /** Returns a fault of the YAML reader; what it is about in truth where the text tells. */
+  /**
+   * Returns a finding about the template if the text looks like one, or else the original parse
+   * error.
+   */
   static Finding explained(Finding fault, String text) {
     if (fault.rule().equals(ManifestRules.DUPLICATE_OBJECT) || text.indexOf('{') < 0) {
       return fault;

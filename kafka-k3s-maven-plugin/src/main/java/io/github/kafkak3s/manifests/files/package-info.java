@@ -1,2 +1,2 @@
-/** The files of directories with manifests, and which of them are applied together. */
+/** Finds and parses manifest files, and groups them into bundles that are applied together. */
 package io.github.kafkak3s.manifests.files;

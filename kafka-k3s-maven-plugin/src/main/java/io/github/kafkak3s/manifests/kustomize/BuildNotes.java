@@ -10,7 +10,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 
-/** What a build has found beside the objects, and how much it may still do. */
+/** Collects the problems found during a Kustomize build and tracks its work budget. */
 final class BuildNotes {
   final Set<Kustomized.Fault> faults = new LinkedHashSet<>();
   final Set<Unresolved> unresolved = new LinkedHashSet<>();
@@ -19,15 +19,15 @@ final class BuildNotes {
   private long left;
 
   /**
-   * Begins a build.
+   * Starts a build.
    *
-   * @param left how many texts it may write
+   * @param left the work budget, as the number of strings that the build may write
    */
   BuildNotes(long left) {
     this.left = left;
   }
 
-  /** Takes from what the build may do; returns false where nothing is left. */
+  /** Subtracts from the work budget. Returns false if the budget is exhausted. */
   boolean spend(long amount) {
     left -= amount;
     return left >= 0;
@@ -37,12 +37,12 @@ final class BuildNotes {
     faults.add(new Kustomized.Fault(effect, where.place(), message, help));
   }
 
-  /** Notes why {@code kubectl kustomize} fails. */
+  /** Records an error that makes {@code kubectl kustomize} fail. */
   void reject(YamlNode where, String message, String help) {
     add(Kustomized.Effect.REJECTED, where, message, help);
   }
 
-  /** Notes what is not followed, and leaves the objects that it may change as they stand. */
+  /** Records an unsupported construct and marks the resources that it may change as unresolved. */
   void leave(List<BuiltResource> resources, YamlNode where, String what) {
     Unresolved gap = new Unresolved(where.place(), what);
     resources.forEach(resource -> resource.gap = gap);

@@ -12,9 +12,12 @@ import java.util.Map;
 import java.util.Set;
 import java.util.function.Predicate;
 
-/** An object between its file or generator and what is applied. */
+/** A Kubernetes object while it is being transformed by a Kustomize build. */
 final class BuiltResource {
-  /** Kustomize gives a namespace to all other kinds, also to those of later Kubernetes releases. */
+  /**
+   * The kinds that Kustomize treats as cluster-scoped. It sets a namespace on all other kinds,
+   * including cluster-scoped kinds from newer Kubernetes releases.
+   */
   private static final Set<String> CLUSTER_WIDE = Set.of("""
       APIService CSIDriver CSINode CertificateSigningRequest ClusterRole ClusterRoleBinding \
       CustomResourceDefinition IngressClass MutatingWebhookConfiguration Namespace Node \
@@ -22,22 +25,25 @@ final class BuiltResource {
       ValidatingWebhookConfiguration VolumeAttachment \
       """.split(" "));
 
-  /** What it was before each step that may have given it another name or namespace. */
+  /** The object's state before each step that may have changed its name or namespace. */
   final List<K8sObject> before = new ArrayList<>();
 
-  /** The prefixes and the suffixes that it has got, each after a slash, by their field. */
+  /**
+   * The name prefixes and suffixes applied so far, by kustomization field. Each is preceded by a
+   * slash.
+   */
   final Map<String, String> affixes = new HashMap<>();
 
-  /** What may change it and is not followed; null where nothing does. */
+  /** The unsupported construct that may change this object, or null if there is none. */
   Unresolved gap;
 
-  /** Whether its name gets the hash of its content at the end. */
+  /** Whether a content hash is appended to the name. */
   boolean isHashed;
 
-  /** Whether its generator reads a file whose content is unknown. */
+  /** Whether the object's generator reads a file with unknown content. */
   boolean isUnknown;
 
-  /** Whether its strings are quoted as in its file; a JSON patch leaves only the needed quotes. */
+  /** Whether strings keep their original quoting. A JSON patch removes unnecessary quotes. */
   boolean hasItsQuotes = true;
 
   private K8sObject object;
@@ -46,7 +52,7 @@ final class BuiltResource {
     this.object = object;
   }
 
-  /** Returns the object as it is so far. */
+  /** Returns the object with all transformations so far applied. */
   K8sObject object() {
     return object;
   }
@@ -57,17 +63,22 @@ final class BuiltResource {
     }
   }
 
-  /** Keeps its name and namespace, by which patches and references still find it. */
+  /**
+   * Saves the current name and namespace, so that patches and references still match after a
+   * rename.
+   */
   void remember() {
     before.add(object);
   }
 
-  /** Returns whether something is true of it, or was under an earlier name. */
+  /** Returns whether the object matches a predicate under its current or any earlier name. */
   boolean wasEver(Predicate<K8sObject> test) {
     return test.test(object) || before.stream().anyMatch(test);
   }
 
-  /** Returns the namespace that Kustomize assumes; empty for an object that is in none. */
+  /**
+   * Returns the namespace that Kustomize assumes, or an empty string for a cluster-scoped object.
+   */
   static String namespace(K8sObject object) {
     if (CLUSTER_WIDE.contains(object.kind()) && ApiGroups.isBuiltIn(object.group())) {
       return "";
@@ -75,7 +86,7 @@ final class BuiltResource {
     return object.namespace().isEmpty() ? "default" : object.namespace();
   }
 
-  /** Returns what Kustomize tells objects apart by. */
+  /** Returns the key by which Kustomize identifies an object. */
   static List<String> id(K8sObject object) {
     return List.of(
         object.node().textAt("apiVersion"), object.kind(), namespace(object), object.name());

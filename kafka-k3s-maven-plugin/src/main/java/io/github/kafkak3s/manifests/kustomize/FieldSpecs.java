@@ -15,8 +15,8 @@ import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
 /**
- * Fields of objects that a transformer changes, each with {@code path}, {@code create} and the
- * {@code group}, {@code version} and {@code kind} that have it.
+ * Kustomize field specs, which list the fields that a transformer changes. Each has a {@code path},
+ * a {@code create} flag, and the {@code group}, {@code version} and {@code kind} it applies to.
  */
 record FieldSpecs(List<YamlNode> specs) {
   private static final YamlNode DEFAULTS = KustomizationSchema.table("field-specs.yaml");
@@ -27,7 +27,7 @@ record FieldSpecs(List<YamlNode> specs) {
       "PodTemplate", "template/spec/",
       "CronJob", "spec/jobTemplate/spec/template/spec/");
 
-  /** Returns Kustomize's own and those of the configurations of a layer, for some uses. */
+  /** Returns the built-in and the layer's custom field specs for the given transformers. */
   static FieldSpecs of(Layer layer, String... uses) {
     Map<Object, YamlNode> specs = new LinkedHashMap<>();
     for (String use : uses) {
@@ -38,7 +38,7 @@ record FieldSpecs(List<YamlNode> specs) {
     return new FieldSpecs(List.copyOf(specs.values()));
   }
 
-  /** Returns whether an object has the group, version and kind that a map names. */
+  /** Returns whether an object matches the group, version and kind of a spec. */
   static boolean isFor(YamlNode spec, K8sObject object) {
     return isOneOf(spec.textAt("kind"), object.kind())
         && isOneOf(spec.textAt("group"), object.group())
@@ -50,11 +50,11 @@ record FieldSpecs(List<YamlNode> specs) {
   }
 
   /**
-   * Changes the fields of an object.
+   * Applies an edit to the matching fields of an object.
    *
-   * @param key stands for the keys of values that come from the kustomization; null where no field
-   *     is to be created
-   * @param edit gets an empty map for a field that is created
+   * @param key supplies the source location for keys added by the kustomization; null to never
+   * create fields
+   * @param edit the edit, which receives an empty map for a newly created field
    */
   void change(BuiltResource resource, YamlScalar key, UnaryOperator<YamlNode> edit) {
     for (YamlNode spec : specs) {

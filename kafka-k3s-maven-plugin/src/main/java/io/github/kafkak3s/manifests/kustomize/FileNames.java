@@ -5,7 +5,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.regex.Pattern;
 
-/** Names of manifests and their directories, by which kustomizations join them. */
+/** Utilities for the file names and paths used in kustomizations. */
 public final class FileNames {
   public static final List<String> KUSTOMIZATIONS =
       List.of("kustomization.yaml", "kustomization.yml", "Kustomization");
@@ -23,20 +23,23 @@ public final class FileNames {
         || isKustomization(file);
   }
 
-  /** Returns whether a file is named as Kustomize wants it. */
+  /** Returns whether a file has one of the names that Kustomize accepts for a kustomization. */
   public static boolean isKustomization(String file) {
     return KUSTOMIZATIONS.contains(file.substring(file.lastIndexOf('/') + 1));
   }
 
-  /** Returns whether a file is to be copied, by its name: {@code login.example.yaml}. */
+  /**
+   * Returns whether the name marks a file as an example to copy, such as {@code
+   * login.example.yaml}.
+   */
   public static boolean isExample(String file) {
     String name = file.substring(file.lastIndexOf('/') + 1).toLowerCase(Locale.ROOT);
     return EXAMPLE.matcher(name).find();
   }
 
   /**
-   * Returns what a relative path means, {@code .} and {@code ..} taken away. It begins as the
-   * directory does, by which its files are known: {@code ./kafka}.
+   * Resolves a relative path and removes {@code .} and {@code ..} segments. Keeps the directory's
+   * leading {@code /} or {@code ./}, so the result matches the display names of its files.
    */
   public static String resolved(String directory, String path) {
     List<String> steps = new ArrayList<>();

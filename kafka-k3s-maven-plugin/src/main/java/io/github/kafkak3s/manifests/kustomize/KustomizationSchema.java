@@ -17,7 +17,8 @@ import java.util.Map;
 import java.util.Set;
 
 /**
- * Reads a kustomization and its configuration files as Kustomize does, by {@code schema.yaml}.
+ * Validates a kustomization and its configuration files against {@code schema.yaml}, as Kustomize
+ * would.
  *
  * @param isStrict whether an unknown field, or a number in place of a string, is an error
  */
@@ -29,7 +30,7 @@ record KustomizationSchema(BuildNotes notes, boolean isStrict) {
   private static final Map<String, String> TYPES =
       Map.of("text", "a string", "scalar", "a string", "number", "a number", "flag", "a boolean");
 
-  /** Read when the first kustomization needs it. */
+  /** Loads the schema lazily. */
   private static final class Table {
     static final YamlNode TYPES = table("schema.yaml");
   }
@@ -39,14 +40,14 @@ record KustomizationSchema(BuildNotes notes, boolean isStrict) {
     return YamlReader.readAll(name, text, YamlLimits.LANGUAGE, new Findings()).get(0);
   }
 
-  /** Returns whether a kustomization does nothing but list resources. */
+  /** Returns whether a kustomization only lists resources. */
   static boolean onlyLists(YamlMap fields) {
     return LISTING.containsAll(fields.byName().keySet())
         && fields.at("resources") instanceof YamlList list
         && list.items().stream().noneMatch(item -> item.textAt().isEmpty());
   }
 
-  /** Returns the fields under their usual names, without those that are invalid or null. */
+  /** Returns the fields with canonical capitalization, omitting invalid and null fields. */
   YamlMap read(YamlMap written) {
     YamlMap fields =
         onlyLists(written) ? written : (YamlMap) read("", written, Table.TYPES.at("kustomization"));
@@ -66,12 +67,15 @@ record KustomizationSchema(BuildNotes notes, boolean isStrict) {
     return fields;
   }
 
-  /** Returns the documents of a listed file as one of the table's types, without invalid ones. */
+  /**
+   * Validates the documents of a referenced file against a schema type and returns the valid
+   * documents.
+   */
   List<YamlNode> readAll(String type, List<YamlNode> documents) {
     return items(type + "s", documents, Table.TYPES.at(type));
   }
 
-  /** Returns a value as its type allows it; null where it does not. */
+  /** Validates a value against a schema type. Returns null if the value is invalid. */
   private YamlNode read(String name, YamlNode value, YamlNode type) {
     if (!isStrict && type.textAt().equals("text") && !value.textAt().isEmpty()) {
       return value.emptyText().with(value.textAt());

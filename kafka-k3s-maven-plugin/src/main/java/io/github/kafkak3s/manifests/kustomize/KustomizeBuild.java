@@ -21,9 +21,9 @@ import java.util.TreeMap;
 import java.util.function.UnaryOperator;
 
 /**
- * What kustomizations make of their files, as {@code kubectl kustomize} does: resources,
- * generators, components and transformers, then hashes, references and variables. Whatever else may
- * change an object leaves it as it stands, and is noted. Not thread-safe.
+ * Evaluates kustomizations in the same order as {@code kubectl kustomize}: resources, generators,
+ * components and transformers, then name hashes, references and variables. An unsupported construct
+ * leaves objects unchanged and is recorded as unresolved. Not thread-safe.
  */
 public final class KustomizeBuild {
   private static final int MAX_DEPTH = 100;
@@ -39,23 +39,23 @@ public final class KustomizeBuild {
   private final BuildNotes notes;
 
   /**
-   * What has come of the objects.
+   * The result of a Kustomize build.
    *
-   * @param objects the objects as they are applied, in the order of files and lines
-   * @param kustomized what was changed, and what was not followed
+   * @param objects the objects as they would be applied, in file and line order
+   * @param kustomized the changed objects and the constructs that could not be evaluated
    */
   public record Result(List<K8sObject> objects, Kustomized kustomized) {}
 
   /**
-   * Begins a build.
+   * Prepares a build.
    *
-   * @param objects the objects of each file, patches left out
+   * @param objects the objects of each file, excluding patches
    */
   public KustomizeBuild(
       Map<String, List<K8sObject>> objects, ListedFiles files, Collection<K8sObject> all) {
     this.objects = objects;
     this.files = files;
-    // What comes of the files may be some times as much as they hold.
+    // Allow the output to be a few times larger than the input.
     long size = files.texts().values().stream().mapToLong(String::length).sum()
         + files.data().values().stream().mapToLong(bytes -> bytes.length).sum();
     this.notes = new BuildNotes(4 * size + 100_000);
@@ -78,13 +78,13 @@ public final class KustomizeBuild {
   }
 
   /**
-   * Builds every kustomization that no other one takes in, the one of a directory first.
+   * Builds every root kustomization, starting with the one in {@code directory}.
    *
-   * @param listed the files and directories that kustomizations take in
+   * @param listed the files and directories that kustomizations include
    */
   public Result build(String directory, Set<String> listed) {
     List<K8sObject> roots = new ArrayList<>(kustomizations.values());
-    // The last ones are left only where they take in each other in a ring.
+    // Included kustomizations sort last. They are built as roots only if they form a cycle.
     roots.sort(Comparator.comparing((K8sObject root) -> listed.contains(directory(root)))
         .thenComparing(root -> !directory(root).equals(directory)));
     List<BuiltResource> resources = new ArrayList<>();
@@ -102,7 +102,7 @@ public final class KustomizeBuild {
     List<K8sObject> unlisted = new ArrayList<>();
     objects.values().forEach(unlisted::addAll);
     unlisted.removeAll(taken);
-    // What a build past its bounds has not reached is taken as it is written.
+    // If the build exceeded its budget, use the remaining listed objects unchanged.
     unlisted.removeIf(
         each -> listed.contains(each.file()) && resources.add(new BuiltResource(each)));
     return result(resources, unlisted);
@@ -185,12 +185,12 @@ public final class KustomizeBuild {
           path,
           lists
               + (other == null
-                  ? ", which is no directory with a kustomization.yaml"
+                  ? ", which is not a directory with a kustomization.yaml"
                   : " in a cycle"),
           other == null ? "add the directory, or remove the line" : "remove the line");
       layer.isOpen = true;
     } else if (open.size() >= MAX_DEPTH || !notes.spend(COST)) {
-      // Two that each take in the next one twice make a thousand of ten.
+      // Limit exponential growth: ten levels that each include the next twice yield 1,024 copies.
       layer.addExternal(path, "so many nested kustomizations", "");
     } else {
       if (other.is("Component") != isComponent) {
@@ -198,7 +198,7 @@ public final class KustomizeBuild {
             path,
             lists
                 + (isComponent
-                    ? " under components, which is no Component"
+                    ? " under components, which is not a Component"
                     : " under resources, which is a Component"),
             "move it to " + (isComponent ? "resources:" : "components:"));
       }
@@ -210,7 +210,10 @@ public final class KustomizeBuild {
     }
   }
 
-  /** A field of all kinds that is named again for one kind may be lost for the others. */
+  /**
+   * Adds a transformer configuration. Redeclaring a field for one kind may stop Kustomize from
+   * changing it in other kinds, so that case is marked as unresolved.
+   */
   private void configure(YamlNode configuration, Layer layer) {
     layer.configurations.add(configuration);
     for (YamlNode spec : KustomizeFiles.items(
@@ -221,7 +224,10 @@ public final class KustomizeBuild {
     }
   }
 
-  /** Of different objects with the same written id KK1005 speaks. */
+  /**
+   * Reports objects that are included twice. KK1005 covers distinct objects with the same source
+   * ID.
+   */
   private void rejectDuplicates(Layer layer) {
     Map<List<String>, K8sObject> first = new HashMap<>();
     layer.resources.removeIf(resource -> {
@@ -262,7 +268,10 @@ public final class KustomizeBuild {
     }
   }
 
-  /** Schemas tell Kustomize how to change custom resources; buildMetadata adds annotations. */
+  /**
+   * Marks custom resources as unresolved if {@code crds}, {@code openapi} or {@code buildMetadata}
+   * is set. The first two change how Kustomize transforms them; the last adds annotations.
+   */
   private void noteOthers(YamlMap fields, String directory, Layer layer) {
     fields.itemsAt("crds").forEach(path -> files.documents(layer, directory, path, false));
     for (String field : List.of("crds", "openapi", "buildMetadata")) {
@@ -293,9 +302,9 @@ public final class KustomizeBuild {
               subject, "the namespace of the subject is blank", "set it, or remove the line");
         }
       }
-      // Kustomize reads YAML 1.2, and writes yes and off in quotes.
+      // Kustomize parses YAML 1.2, so yes and off are strings and are quoted in the output.
       resource.become(YamlEdits.words(resource.object().node(), quoted));
-      // Kustomize rewrites an object's own annotations, each as a string.
+      // Kustomize rewrites every top-level annotation as a string.
       resource.become(YamlEdits.change(
           resource.object().node(), map -> YamlEdits.each(map, quoted), "metadata", "annotations"));
     }

@@ -14,7 +14,7 @@ import java.util.function.Consumer;
 import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
 
-/** The fields of a kustomization that change its objects, in Kustomize's own order. */
+/** Applies the transformer fields of a kustomization, in the same order as Kustomize. */
 record KustomizeFields(Layer layer, ListedFiles files, K8sObject kustomization) {
   private static final Set<String> KEEP_THEIR_NAME =
       Set.of("APIService", "CustomResourceDefinition", "Namespace");
@@ -129,7 +129,10 @@ record KustomizeFields(Layer layer, ListedFiles files, K8sObject kustomization) 
     }
   }
 
-  /** A new tag or digest takes the place of both old ones. */
+  /**
+   * Applies an {@code images} entry. A new tag or digest replaces both the old tag and the old
+   * digest.
+   */
   private void image(YamlNode entry) {
     String name = entry.textAt("name");
     Optional<YamlMap.Entry> written = Stream.of("newTag", "digest", "newName", "tagSuffix")
@@ -178,7 +181,7 @@ record KustomizeFields(Layer layer, ListedFiles files, K8sObject kustomization) 
     return (name.isEmpty() ? old.substring(0, end) : name) + version;
   }
 
-  /** Changes the images of all containers, however deep they are. */
+  /** Rewrites the images of all containers, at any nesting depth. */
   private static YamlNode containers(YamlNode node, YamlScalar key, UnaryOperator<YamlNode> edit) {
     if (node instanceof YamlScalar) {
       return node;
@@ -194,7 +197,10 @@ record KustomizeFields(Layer layer, ListedFiles files, K8sObject kustomization) 
     return changed;
   }
 
-  /** Follows those of Kustomize's own transformers that add labels or annotations, or patch. */
+  /**
+   * Applies the built-in label, annotation and patch transformers. Other transformers are recorded
+   * as unresolved.
+   */
   private void transformers(YamlNode path, String directory, KustomizePatches patches) {
     boolean isInline = KustomizeFiles.isInline(path);
     List<YamlNode> all = isInline || FileNames.isManifest(path.textAt())

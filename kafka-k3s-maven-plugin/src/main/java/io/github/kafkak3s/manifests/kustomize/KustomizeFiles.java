@@ -9,12 +9,12 @@ import java.util.List;
 import java.util.Set;
 
 /**
- * The files and directories that a kustomization names.
+ * The files and directories that a kustomization references.
  *
- * @param taken what it takes in: files of objects, and directories of other kustomizations
- * @param helping files that change objects or say how, and hold none themselves: patches,
- *     replacements, transformers, settings
- * @param data files of any format whose content becomes a ConfigMap or Secret
+ * @param taken the included resources: manifest files and directories of other kustomizations
+ * @param helping the files that modify objects but define none: patches, replacements, transformers
+ * and configurations
+ * @param data the generator inputs, whose content becomes a ConfigMap or Secret
  */
 public record KustomizeFiles(Set<String> taken, Set<String> helping, Set<String> data) {
   private static final List<String> HELPING = List.of(
@@ -26,9 +26,9 @@ public record KustomizeFiles(Set<String> taken, Set<String> helping, Set<String>
       "validators");
 
   /**
-   * Reads a kustomization.
+   * Collects the files that a kustomization references.
    *
-   * @param directory the directory that it stands in
+   * @param directory the directory that contains the kustomization
    */
   public static KustomizeFiles of(String directory, YamlMap kustomization) {
     YamlMap fields = new KustomizationSchema(new BuildNotes(0), true).read(kustomization);
@@ -53,7 +53,7 @@ public record KustomizeFiles(Set<String> taken, Set<String> helping, Set<String>
     return files;
   }
 
-  /** Returns the items of some lists; a scalar is its own item. */
+  /** Returns the items of the given list fields. A scalar field counts as a single item. */
   static List<YamlNode> items(YamlNode map, String... fields) {
     List<YamlNode> items = new ArrayList<>();
     for (String field : fields) {
@@ -62,17 +62,17 @@ public record KustomizeFiles(Set<String> taken, Set<String> helping, Set<String>
     return items;
   }
 
-  /** Returns the path of {@code key=path}. */
+  /** Returns the path part of a {@code key=path} entry. */
   static YamlScalar withoutKey(YamlScalar source) {
     return source.with(source.text().substring(source.text().indexOf('=') + 1));
   }
 
-  /** Returns whether an entry that may be a path is a document itself. */
+  /** Returns whether an entry is an inline document instead of a path. */
   static boolean isInline(YamlNode entry) {
     return entry.textAt().indexOf('\n') >= 0 || entry.textAt().startsWith("{");
   }
 
-  /** Returns whether a path is one of a remote repository or file. */
+  /** Returns whether a path refers to a remote repository or file. */
   static boolean isRemote(String path) {
     return path.contains(":")
         || path.matches("(?s)[\\w-]++\\.[\\w.-]++/.*(?://|\\?).*|github\\.com/.*");

@@ -21,14 +21,14 @@ import java.util.TreeMap;
 import java.util.stream.Collectors;
 
 /**
- * One entry of {@code configMapGenerator} or {@code secretGenerator}. A value of a ConfigMap stands
- * in the file that it comes from; a value of a Secret stands in the kustomization, so that no line
- * of its file is shown.
+ * Evaluates one entry of {@code configMapGenerator} or {@code secretGenerator}. ConfigMap values
+ * are located in their source file. Secret values are located in the kustomization, so that
+ * findings never show lines of a secret file.
  */
 final class KustomizeGenerator {
   private static final List<String> DATA = List.of("data", "binaryData");
 
-  /** Kustomize breaks base64 into lines of this length, which are part of the hash. */
+  /** Kustomize wraps base64 at this line length, and the line breaks affect the hash. */
   private static final int LINE = 70;
 
   private final Layer layer;
@@ -40,7 +40,7 @@ final class KustomizeGenerator {
   private final Map<String, YamlMap.Entry> binaries = new LinkedHashMap<>();
   private boolean isUnknown;
 
-  /** Reads an entry that has a name. */
+  /** Reads a generator entry, which must have a name. */
   KustomizeGenerator(Layer layer, ListedFiles files, YamlMap entry, boolean isSecret) {
     this.layer = layer;
     this.files = files;
@@ -95,7 +95,10 @@ final class KustomizeGenerator {
     });
   }
 
-  /** A Secret's file that Git ignores has another content on each machine, and is not read. */
+  /**
+   * Locates an input file. A Git-ignored Secret input is not read, because its content differs
+   * between checkouts.
+   */
   private Optional<String> find(YamlScalar path, boolean isPrivate) {
     Optional<String> file = files.find(layer, FileNames.directory(entry.file()), path, isPrivate);
     if (file.isPresent()
@@ -127,9 +130,9 @@ final class KustomizeGenerator {
   }
 
   /**
-   * Adds its object to the layer, or merges it into the one that is there.
+   * Adds the generated object to the layer, or merges it into an existing object.
    *
-   * @param kustomization has the options for all generators
+   * @param kustomization the kustomization that supplies {@code generatorOptions}
    */
   void generate(YamlMap kustomization) {
     YamlMap node = set(entry.with(Map.of()), name.with("v1"), "apiVersion");
@@ -165,7 +168,9 @@ final class KustomizeGenerator {
     return YamlEdits.set(map, name, value, path);
   }
 
-  /** A name gets a hash only if no generator of the object has disabled that. */
+  /**
+   * Adds or merges the object. Its name is hashed only if none of its generators disables hashing.
+   */
   private void absorb(K8sObject object, boolean isHashed) {
     String behavior = entry.textAt("behavior");
     boolean isNew = !behavior.equals("merge") && !behavior.equals("replace");
@@ -207,7 +212,10 @@ final class KustomizeGenerator {
     }
   }
 
-  /** Adds the hash to the name: of the content as Go writes it in JSON, without vowels. */
+  /**
+   * Appends Kustomize's content hash to the name. The hash is computed over Go's JSON encoding, and
+   * some hex digits are substituted to avoid vowels.
+   */
   static void hash(BuiltResource resource) {
     K8sObject object = resource.object();
     Map<String, Object> content =

@@ -15,8 +15,8 @@ import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
 
 /**
- * The end of a build: what refers to an object by an earlier name gets the present one. Texts, such
- * as an advertised address, keep the old name: Kustomize does not look into them.
+ * Updates references to renamed objects at the end of a build. Names inside free text, such as an
+ * advertised address, stay unchanged, as they do in Kustomize.
  */
 final class KustomizeNames {
   private final Layer layer;
@@ -47,7 +47,10 @@ final class KustomizeNames {
     }
   }
 
-  /** Returns a name, or a map with name and namespace, as its object is called now. */
+  /**
+   * Returns a reference updated to the target's current name. The reference is a name, or a map
+   * with name and namespace.
+   */
   private YamlNode followed(BuiltResource referrer, YamlNode kind, YamlNode reference) {
     String name = reference instanceof YamlMap ? reference.textAt("name") : reference.textAt();
     Set<BuiltResource> named = byEarlierName.getOrDefault(name, Set.of());
@@ -85,7 +88,10 @@ final class KustomizeNames {
     return renamed.apply(YamlEdits.change(reference, renamed, "name"));
   }
 
-  /** Returns whether a reference may mean an object, by their namespaces and the kind of a role. */
+  /**
+   * Returns whether a reference may point to the target, based on namespaces and the {@code
+   * roleRef} kind.
+   */
   private static boolean isReached(K8sObject referrer, YamlNode reference, BuiltResource target) {
     K8sObject object = target.object();
     String own = BuiltResource.namespace(referrer);
@@ -107,7 +113,7 @@ final class KustomizeNames {
                 .anyMatch(subject -> subject.textAt("namespace").equals(object.namespace()));
   }
 
-  /** Returns whether two objects have got their last prefixes and suffixes together. */
+  /** Returns whether the most recent name prefixes and suffixes of two objects match. */
   private static boolean hasAffixes(BuiltResource one, BuiltResource other, boolean isExact) {
     return Stream.of("namePrefix", "nameSuffix").allMatch(field -> {
       String own = one.affixes.getOrDefault(field, "");

@@ -14,9 +14,10 @@ import java.util.List;
 import java.util.Map;
 
 /**
- * The patches of a kustomization: strategic merges and JSON patches.
+ * Applies the strategic merge patches and JSON patches of a kustomization.
  *
- * @param isShared whether it is a component, whose targets need not be in each build
+ * @param isShared whether the kustomization is a component, whose patch targets may be absent from
+ * a build
  */
 record KustomizePatches(Layer layer, ListedFiles files, String directory, boolean isShared) {
   private static final String NAME_IT =
@@ -64,9 +65,9 @@ record KustomizePatches(Layer layer, ListedFiles files, String directory, boolea
             "list each document as a patch of its own");
       }
       if (part instanceof YamlMap && isJson6902(entry)) {
-        layer.notes.reject(entry, "the patch is no JSON patch", "move the entry to patches:");
+        layer.notes.reject(entry, "the patch is not a JSON patch", "move the entry to patches:");
       } else if (part instanceof YamlList && part != parts.get(0)) {
-        layer.notes.add(Effect.IGNORED, part, "the JSON patch goes on after ---", "remove the ---");
+        layer.notes.add(Effect.IGNORED, part, "the JSON patch continues after ---", "remove the ---");
       } else if (part instanceof YamlList operations
           && hasTarget
           && !operations.items().isEmpty()) {
@@ -119,7 +120,7 @@ record KustomizePatches(Layer layer, ListedFiles files, String directory, boolea
   private List<BuiltResource> selected(YamlNode entry) {
     KustomizeTarget target = new KustomizeTarget(entry.at("target"));
     if (entry.textAt("target", "name").startsWith("*")) {
-      layer.notes.reject(entry, "the target's name is no regular expression", "write .* for *");
+      layer.notes.reject(entry, "the target's name is not a valid regular expression", "write .* for *");
     }
     List<BuiltResource> selected =
         layer.resources.stream().filter(target::isPatched).toList();
@@ -138,7 +139,7 @@ record KustomizePatches(Layer layer, ListedFiles files, String directory, boolea
       resource.remember();
     }
     YamlMap node = resource.object().node();
-    // Kustomize keeps earlier names in annotations, so that a patch finds that map.
+    // Kustomize stores previous names in annotations, so the annotations map exists for the patch.
     boolean isMade = !resource.before.isEmpty()
         && YamlEdits.isNull(node.at("metadata", "annotations"))
         && operations.items().stream()
@@ -151,7 +152,7 @@ record KustomizePatches(Layer layer, ListedFiles files, String directory, boolea
         "annotations");
     for (YamlNode operation : operations.items()) {
       try {
-        // What an operation copies or moves is counted as a whole.
+        // Charge copy and move operations for the whole object.
         YamlNode touched = operation.at("from") == null ? operation : result;
         if (!layer.notes.spend(touched.scalarsAt().size())) {
           layer.notes.leave(List.of(resource), operations, "so many patches");
@@ -160,7 +161,7 @@ record KustomizePatches(Layer layer, ListedFiles files, String directory, boolea
         result = JsonPatch.apply(result, strict(operation, result));
       } catch (JsonPatch.Failure e) {
         if (resource.gap == null && !resource.isUnknown) {
-          // The reason of a test has the values.
+          // Omit the reason for a failed test operation, because it contains the values.
           layer.notes.reject(
               operation,
               "the patch of %s fails: %s"
@@ -182,9 +183,9 @@ record KustomizePatches(Layer layer, ListedFiles files, String directory, boolea
   }
 
   /**
-   * Returns an operation as RFC 6902 has it. Kustomize also replaces a key that is absent, ignores
-   * what precedes the first slash, takes null for an absent value and true for yes, and counts a
-   * negative index from the end.
+   * Normalizes an operation to strict RFC 6902. Kustomize is more lenient: it replaces absent keys,
+   * ignores text before the first slash, treats a missing value as null and {@code yes} as true,
+   * and counts negative indexes from the end.
    */
   private static YamlNode strict(YamlNode operation, YamlNode object) {
     String written = operation.textAt("path");
@@ -209,7 +210,10 @@ record KustomizePatches(Layer layer, ListedFiles files, String directory, boolea
         "op");
   }
 
-  /** A patch changes neither kind nor name unless its options allow it. */
+  /**
+   * Applies a strategic merge patch. Kind and name are kept unless the patch options allow changing
+   * them.
+   */
   private void merge(BuiltResource resource, K8sObject patch, YamlNode entry) {
     if (!layer.notes.spend(patch.node().scalarsAt().size())) {
       layer.notes.leave(List.of(resource), entry, "so many patches");
@@ -237,7 +241,9 @@ record KustomizePatches(Layer layer, ListedFiles files, String directory, boolea
         "metadata"));
   }
 
-  /** Returns a map with the entry that another one has for a key, or without where it has none. */
+  /**
+   * Restores one key of {@code map} from {@code old}, or removes the key if {@code old} lacks it.
+   */
   private static YamlMap kept(YamlNode map, YamlNode old, String key) {
     Map<String, YamlMap.Entry> entries = new LinkedHashMap<>(((YamlMap) map).byName());
     entries.compute(

@@ -19,21 +19,24 @@ import java.util.function.UnaryOperator;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
-/** Values that a kustomization copies between objects: {@code replacements} and {@code vars}. */
+/** Evaluates {@code replacements} and {@code vars}, which copy values between objects. */
 record KustomizeReplacements(Layer layer, ListedFiles files, String directory) {
-  /** A step of {@code containers.[name=kafka].image}. */
+  /** Matches one segment of a field path such as {@code containers.[name=kafka].image}. */
   private static final Pattern STEP = Pattern.compile("\\[[^\\]]*+]|(?:\\\\\\.|[^.])++");
 
   private static final Pattern VARIABLE = Pattern.compile("\\$\\$|\\$\\(([^()]*+)\\)");
 
   /**
-   * One walk along a path.
+   * A traversal of a field path that edits the values it reaches.
    *
-   * @param made stands for what is created; null where nothing is
-   * @param isExact whether {@code [name=a]} means that name, as in a source, or is a pattern
+   * @param made supplies the source location for created fields; null to never create fields
+   * @param isExact whether {@code [name=a]} is an exact match, as in a source, instead of a pattern
    */
   private record Walk(YamlScalar made, boolean isExact, UnaryOperator<YamlNode> edit) {
-    /** Returns a value with those at the end of a path changed; the value is null where absent. */
+    /**
+     * Returns {@code node} with the values at the path edited. A null node represents an absent
+     * field.
+     */
     YamlNode along(YamlNode node, List<String> path) {
       if (path.isEmpty()) {
         return edit.apply(node);
@@ -86,7 +89,7 @@ record KustomizeReplacements(Layer layer, ListedFiles files, String directory) {
         .toList();
   }
 
-  /** Returns the first value at a path of an object; notes where there is none. */
+  /** Returns the first value at a field path, and reports an error if there is none. */
   private static Optional<YamlNode> read(
       Layer layer, BuiltResource source, YamlNode entry, String path) {
     List<YamlNode> found = new ArrayList<>();
@@ -110,7 +113,7 @@ record KustomizeReplacements(Layer layer, ListedFiles files, String directory) {
     }
   }
 
-  /** Returns the one object that a value is read from; notes where there is none, or several. */
+  /** Returns the source object, and reports an error unless exactly one object matches. */
   private Optional<BuiltResource> source(YamlNode source) {
     KustomizeTarget target = new KustomizeTarget(source);
     List<BuiltResource> found = layer.find(target::isNamed);
@@ -206,7 +209,10 @@ record KustomizeReplacements(Layer layer, ListedFiles files, String directory) {
     return Optional.of(YamlEdits.text(whole -> parts.get(index(source))).apply(value));
   }
 
-  /** A field keeps its type; one that is created has the type that its text has without quotes. */
+  /**
+   * Writes a value to a target field. An existing field keeps its type; a new field is typed like
+   * an unquoted YAML scalar.
+   */
   private void write(BuiltResource resource, YamlScalar path, YamlNode value, YamlNode target) {
     if (!layer.spend(target, 0)) {
       return;
@@ -245,7 +251,7 @@ record KustomizeReplacements(Layer layer, ListedFiles files, String directory) {
       return;
     }
     try {
-      // An object that is copied into itself doubles each time.
+      // Copying an object into itself doubles its size each time, so charge for the size.
       int size = value instanceof YamlScalar ? value.textAt().length() : JsonPatch.size(changed);
       if (layer.notes.spend(found.size() * (size / 10L + 1))) {
         resource.become(changed);
@@ -257,14 +263,17 @@ record KustomizeReplacements(Layer layer, ListedFiles files, String directory) {
     }
   }
 
-  /** Returns whether a text can replace a null, boolean or number; annotations are all strings. */
+  /**
+   * Returns whether the text keeps the type of a null, boolean or number field. Annotations accept
+   * any text.
+   */
   private static boolean fits(YamlScalar old, YamlScalar path, String text) {
     return path.text().startsWith("metadata.annotations")
         || old.isNull() == old.plain(text).isNull()
             && ScalarTypes.retyped(old).equals(ScalarTypes.retyped(old.plain(text)));
   }
 
-  /** Reads an entry of {@code vars}; its value is that at the end of the build. */
+  /** Registers an entry of {@code vars}. Its value is read at the end of the build. */
   void declare(YamlNode entry) {
     source(entry.at("objref") == null ? entry : entry.at("objref"))
         .ifPresentOrElse(
@@ -272,7 +281,7 @@ record KustomizeReplacements(Layer layer, ListedFiles files, String directory) {
             () -> layer.notes.leave(layer.resources, entry, "the value of a variable"));
   }
 
-  /** Replaces {@code $(NAME)} by the values of {@code vars}, and {@code $$} by one sign. */
+  /** Replaces {@code $(NAME)} with the values of {@code vars}, and {@code $$} with {@code $}. */
   static void expand(Layer layer) {
     Map<String, YamlNode> values = new HashMap<>();
     layer.vars.forEach((entry, source) -> read(

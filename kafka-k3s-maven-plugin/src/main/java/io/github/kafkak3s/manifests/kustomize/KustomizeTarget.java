@@ -12,28 +12,34 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
- * Which objects a patch or replacement is for.
+ * Selects the objects that a patch or replacement applies to.
  *
- * @param target the {@code target} of a patch, or {@code select}, {@code reject} or {@code source}
+ * @param target the {@code target} of a patch, or the {@code select}, {@code reject} or {@code
+ * source} of a replacement
  */
 record KustomizeTarget(YamlNode target) {
   private static final List<String> FIELDS = List.of(
       "group", "version", "kind", "namespace", "name", "labelSelector", "annotationSelector");
   private static final Pattern COMMA = Pattern.compile(",(?![^()]*+\\))");
 
-  /** {@code !key}, {@code key}, {@code key=a}, {@code key!=a}, {@code key notin (a,b)}. */
+  /**
+   * Matches a selector requirement: {@code !key}, {@code key}, {@code key=a}, {@code key!=a} or
+   * {@code key notin (a,b)}.
+   */
   private static final Pattern REQUIREMENT =
       Pattern.compile("(!?)\\s*+([\\w./-]++)\\s*+(?:(==?|!=|in|notin)\\s*+\\(?([^()]*+)\\)?)?");
 
   private static final int MAX_STEPS = 20_000;
 
   /**
-   * Returns whether all of a text matches a regular expression; an empty one matches every text.
+   * Returns whether the whole text matches a regular expression. An empty expression matches any
+   * text.
    *
-   * @throws IllegalArgumentException where the expression is not understood
+   * @throws IllegalArgumentException if the expression is invalid or too complex
    */
   static boolean matches(String pattern, String text) {
-    // Branches and counted groups can take long without reading a character.
+    // Alternations and counted groups can backtrack without reading input, bypassing the step
+    // limit.
     if (pattern.length() + text.length() > 1_000
         || pattern.chars().filter(c -> c == '|' || c == '(').count() > 30
         || pattern.contains("){")) {
@@ -42,7 +48,9 @@ record KustomizeTarget(YamlNode target) {
     return pattern.isEmpty() || Pattern.matches(pattern, CountedText.limited(text, MAX_STEPS));
   }
 
-  /** Returns whether a patch is for an object: by its first or its present name, as patterns. */
+  /**
+   * Returns whether a patch targets the object. Patterns match its original or its current name.
+   */
   boolean isPatched(BuiltResource resource) {
     K8sObject now = resource.object();
     K8sObject first = resource.before.isEmpty() ? now : resource.before.get(0);
@@ -59,10 +67,12 @@ record KustomizeTarget(YamlNode target) {
     return matches(target.textAt(field), text);
   }
 
-  /** Returns whether an object has the kind, name and namespace, as far as they are given. */
+  /**
+   * Returns whether an object matches the kind, name and namespace. Omitted fields match anything.
+   */
   boolean isNamed(K8sObject object) {
     String namespace = target.textAt("namespace");
-    // The object of a variable is named in full.
+    // The objref of a variable must also match the apiVersion.
     boolean isOfVariable = target.pointer().endsWith("/objref") && target.at("version") == null;
     return FieldSpecs.isFor(target, object)
         && (!isOfVariable || target.textAt("apiVersion").equals(object.node().textAt("apiVersion")))
@@ -95,7 +105,7 @@ record KustomizeTarget(YamlNode target) {
     return true;
   }
 
-  /** Returns its fields for a message: {@code kind Deployment, name kafka}. */
+  /** Formats the selector for messages, such as {@code kind Deployment, name kafka}. */
   @Override
   public String toString() {
     return FIELDS.stream()

@@ -8,15 +8,16 @@ import java.util.Map;
 import java.util.Set;
 
 /**
- * What kustomizations have made of their files.
+ * The result of evaluating the kustomizations of a bundle.
  *
- * @param changed the objects that are not applied as they are written
- * @param unfollowed objects that something changes in a way that was not followed, and what
- * @param unresolved whatever was not followed, in the order of the kustomizations
- * @param external those of them that bring objects, with their kind; empty for any kind
- * @param unknown generated objects whose keys the files do not tell; they are applied too
- * @param unlisted the objects in files that no kustomization lists: they are not applied
- * @param unmatchedPatches the patches whose object may be among the external ones
+ * @param changed the objects that differ from their source files
+ * @param unfollowed the objects with changes that could not be evaluated, each with the cause
+ * @param unresolved all constructs that could not be evaluated, in kustomization order
+ * @param external the unresolved constructs that add objects, each with the kind it adds, or an
+ * empty string for any kind
+ * @param unknown the generated objects whose keys are unknown; they are still applied
+ * @param unlisted the objects in files that no kustomization lists; they are not applied
+ * @param unmatchedPatches the patches without a matching object, which may target external objects
  */
 public record Kustomized(
     Set<K8sObject> changed,
@@ -30,20 +31,20 @@ public record Kustomized(
   public static final Kustomized NOTHING = new Kustomized(
       Set.of(), Map.of(), List.of(), Map.of(), List.of(), List.of(), List.of(), List.of());
 
-  /** What {@code kubectl kustomize} does about a fault. */
+  /** How {@code kubectl kustomize} reacts to a problem. */
   public enum Effect {
-    /** It cannot read the kustomization. */
+    /** Kustomize cannot parse the kustomization. */
     INVALID,
-    /** It fails during the build. */
+    /** The build fails. */
     REJECTED,
-    /** It fails until the user creates a file that is kept out of Git. */
+    /** The build fails until the user creates a file that is not checked into Git. */
     NEEDS_FILE,
-    /** It fails in Kustomize 5.5; a later release may build it. */
+    /** The build fails in Kustomize 5.5 but may succeed in later releases. */
     REJECTED_BY_RELEASE,
-    /** It ignores the entry. */
+    /** Kustomize ignores the entry. */
     IGNORED
   }
 
-  /** A mistake in a kustomization. */
+  /** A problem in a kustomization. */
   public record Fault(Effect effect, Place place, String message, String help) {}
 }

@@ -11,18 +11,20 @@ import java.util.Map;
 import java.util.Set;
 import java.util.function.Predicate;
 
-/** What a kustomization has taken in so far. Its components work on the same layer. */
+/**
+ * The resources that a kustomization has accumulated so far. Its components modify the same layer.
+ */
 final class Layer {
   final BuildNotes notes;
   final List<BuiltResource> resources = new ArrayList<>();
 
-  /** The documents that name further fields for transformers. */
+  /** The {@code configurations} documents, which add field specs for transformers. */
   final Set<YamlNode> configurations = new LinkedHashSet<>();
 
-  /** The entries of {@code vars}, and the objects that they read. */
+  /** The entries of {@code vars}, each with its source object. */
   final Map<YamlNode, BuiltResource> vars = new LinkedHashMap<>();
 
-  /** Whether objects may be missing: something that is listed could not be read. */
+  /** Whether objects may be missing because a listed resource could not be read. */
   boolean isOpen;
 
   Layer(BuildNotes notes) {
@@ -44,26 +46,29 @@ final class Layer {
     vars.put(entry, source);
   }
 
-  /** Notes a source of objects that cannot be read here; the kind is empty for any. */
+  /** Records a source of objects that cannot be read. An empty {@code kind} means any kind. */
   void addExternal(YamlNode where, String what, String kind) {
     notes.leave(List.of(), where, what);
     notes.external.put(new Unresolved(where.place(), what), kind);
     isOpen = true;
   }
 
-  /** Notes that an entry finds no object, unless that may be among the missing ones. */
+  /** Reports that an entry matches no object, unless the layer is incomplete. */
   void lacks(Kustomized.Effect effect, YamlNode where, String message, String help) {
     if (!isOpen) {
       notes.add(effect, where, message, help);
     }
   }
 
-  /** Returns the objects of which something is true, or was under an earlier name. */
+  /** Returns the objects that match a predicate under their current or any earlier name. */
   List<BuiltResource> find(Predicate<K8sObject> test) {
     return resources.stream().filter(resource -> resource.wasEver(test)).toList();
   }
 
-  /** Returns whether the build may still do some work on each object; else leaves them all. */
+  /**
+   * Charges the work budget for every object. If the budget is exhausted, marks all objects as
+   * unresolved and returns false.
+   */
   boolean spend(YamlNode entry, long each) {
     boolean isLeft = notes.spend(each * resources.size());
     if (!isLeft && resources.stream().anyMatch(resource -> resource.gap == null)) {

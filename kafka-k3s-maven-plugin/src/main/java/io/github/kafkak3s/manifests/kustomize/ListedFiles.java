@@ -13,11 +13,10 @@ import java.util.Optional;
 import java.util.Set;
 
 /**
- * The files that kustomizations can read, each by its name. Of a file that cannot be read it notes
- * why.
+ * The files available to kustomizations, by name. Lookups report an error if a file cannot be read.
  *
- * @param data the content of the files that only generators read
- * @param ignored the files that Git ignores, present or not
+ * @param data the content of the files that are only generator inputs
+ * @param ignored the files that Git ignores, whether or not they exist
  */
 public record ListedFiles(
     Map<String, String> texts,
@@ -26,7 +25,7 @@ public record ListedFiles(
     Set<String> ignored) {
   private static final int LAST_INLINE_LINE = 10_000;
 
-  /** Returns the documents of a file or of an inline text; none where they cannot be read. */
+  /** Returns the documents of a file or inline text, or an empty list if they cannot be read. */
   List<YamlNode> documents(Layer layer, String directory, YamlNode entry, boolean isInline) {
     YamlScalar text = (YamlScalar) entry;
     if (isInline) {
@@ -35,7 +34,7 @@ public record ListedFiles(
     return find(layer, directory, text, false).map(documents::get).orElse(List.of());
   }
 
-  /** Reads a text in the kustomization so that what is in it stands where it is. */
+  /** Parses inline YAML, padded so that source locations point into the kustomization. */
   private static List<YamlNode> parsed(Layer layer, YamlScalar scalar) {
     int line = scalar.placeOfLine(1).line();
     if (line > LAST_INLINE_LINE || !layer.notes.spend(line / 10)) {
@@ -45,7 +44,7 @@ public record ListedFiles(
     int column = scalar.placeOfLine(1).column();
     boolean isMoved = line > scalar.line() && !scalar.text().contains("---");
     String indent = isMoved ? " ".repeat(Math.min(column - 1, 100)) : "";
-    // Kustomize trims the text of patch:, and with it a block at its end.
+    // Kustomize trims the text of patch:, which also trims a trailing block scalar.
     String text = scalar.pointer().endsWith("/patch") ? scalar.text().strip() : scalar.text();
     Findings faults = new Findings();
     List<YamlNode> parsed = YamlReader.readAll(
@@ -63,7 +62,7 @@ public record ListedFiles(
     return texts.getOrDefault(FileNames.resolved(directory, path.textAt()), "");
   }
 
-  /** Returns the bytes of a file that was found. */
+  /** Returns the content of a file that {@code find} has located. */
   byte[] bytes(String name) {
     return data.containsKey(name)
         ? data.get(name)
@@ -71,9 +70,9 @@ public record ListedFiles(
   }
 
   /**
-   * Returns the name of a file; empty where it cannot be read.
+   * Resolves a path to a file name, or returns empty if the file cannot be read.
    *
-   * @param isPrivate whether such a file is usually kept out of Git
+   * @param isPrivate whether files of this type are usually not checked into Git
    */
   Optional<String> find(Layer layer, String directory, YamlScalar path, boolean isPrivate) {
     String name = FileNames.resolved(directory, path.text());
@@ -99,7 +98,7 @@ public record ListedFiles(
   }
 
   static String remote(YamlScalar path) {
-    // A URL may hold a token before its host.
+    // Strip the user info, which may contain a token.
     return path.text().replaceFirst("//[^/@]*+@", "//") + ", which is not among these files";
   }
 }

@@ -18,9 +18,9 @@ import java.util.Set;
 import java.util.stream.Stream;
 
 /**
- * A strategic merge patch as Kustomize applies it: maps are merged, lists replaced, and lists of
- * Kubernetes' own kinds merged by the key that tells their items apart
- * ({@code x-kubernetes-patch-merge-key}), those of the patch first.
+ * Applies a strategic merge patch as Kustomize does. Maps are merged and lists are replaced. In
+ * built-in kinds, lists with an {@code x-kubernetes-patch-merge-key} are merged by that key, with
+ * the patch's items first.
  */
 record StrategicMerge(BuiltResource resource, BuildNotes notes) {
   private static final String DIRECTIVE = "$patch";
@@ -41,12 +41,15 @@ record StrategicMerge(BuiltResource resource, BuildNotes notes) {
       Map.entry("volumes", "name"),
       Map.entry("webhooks", "name"));
 
-  /** Returns what a patch makes of an object; nothing where it deletes it. */
+  /** Returns the patched object, or null if the patch deletes it. */
   YamlMap apply(YamlMap patch) {
     return (YamlMap) merge("", distinct("", resource.object().node()), patch);
   }
 
-  /** Of items with the same key only the last one is left, wherever the patch goes. */
+  /**
+   * Keeps only the last of any list items with the same merge key, even in lists that the patch
+   * does not touch.
+   */
   private YamlNode distinct(String field, YamlNode node) {
     if (node instanceof YamlMap map) {
       YamlMap changed = map;
@@ -64,7 +67,10 @@ record StrategicMerge(BuiltResource resource, BuildNotes notes) {
     return ((YamlList) node).with(List.copyOf(items.values()));
   }
 
-  /** An item without its key makes Kustomize fail, or drop it, or drop the whole list. */
+  /**
+   * Returns whether all items have the merge key. Without it, Kustomize may fail, drop the item or
+   * drop the list, so the object is marked as unresolved.
+   */
   private boolean haveKeys(String field, String key, List<YamlNode> items) {
     List<YamlNode> without =
         items.stream().filter(item -> id(item, key).isEmpty()).toList();
@@ -78,7 +84,7 @@ record StrategicMerge(BuiltResource resource, BuildNotes notes) {
     return key.equals(ITSELF) ? item.textAt() : item.textAt(key);
   }
 
-  /** Ports and topology spread constraints have a second key. */
+  /** Returns the secondary merge key, which ports and topology spread constraints have. */
   private static String second(YamlNode item) {
     return item.textAt("protocol") + item.textAt("whenUnsatisfiable");
   }
@@ -100,7 +106,7 @@ record StrategicMerge(BuiltResource resource, BuildNotes notes) {
     }
     if (patch instanceof YamlList list && !key(field).isEmpty()) {
       List<YamlNode> items = new ArrayList<>(list.items());
-      // An item of this directive alone is for the whole list.
+      // An item that contains only this directive applies to the whole list.
       boolean isReplaced = items.removeIf(
           item -> item instanceof YamlMap map && map.entries().size() == 1 && isReplacing(map));
       List<YamlNode> old =
@@ -110,7 +116,7 @@ record StrategicMerge(BuiltResource resource, BuildNotes notes) {
       }
       return (old.isEmpty() ? list : (YamlList) base).with(merge(key(field), old, items));
     }
-    // A value keeps the quotes of the one that it replaces: 1 in place of "3" is a string.
+    // The new value inherits the old value's quotes: patching "3" with 1 yields a string.
     boolean isQuoted = base instanceof YamlScalar old
         && !old.isPlain()
         && (resource.hasItsQuotes || ScalarTypes.retyped(old.plain(old.text())).isPresent());
@@ -123,7 +129,7 @@ record StrategicMerge(BuiltResource resource, BuildNotes notes) {
     return map.textAt(DIRECTIVE).equals("replace");
   }
 
-  /** Null takes a key away. */
+  /** Merges two maps. A null value in the patch removes the key. */
   private YamlMap merge(YamlMap base, YamlMap patch) {
     Map<String, YamlMap.Entry> entries =
         new LinkedHashMap<>(base == null ? Map.of() : base.byName());
@@ -136,7 +142,8 @@ record StrategicMerge(BuiltResource resource, BuildNotes notes) {
       if (value == null || name.equals(DIRECTIVE)) {
         entries.remove(name);
       } else {
-        // What both have in parts stands in the object, all else where the patch has it.
+        // A merged value keeps its location in the object; a replaced value is located in the
+        // patch.
         boolean isJoined = old != null && value.place().equals(old.value().place());
         entries.put(
             name, new YamlMap.Entry(isJoined ? old.key() : entry.key(), value).insteadOf(old));
@@ -146,8 +153,8 @@ record StrategicMerge(BuiltResource resource, BuildNotes notes) {
   }
 
   /**
-   * Where an item has a second key, the old ones keep their order, and Kustomize drops an item of
-   * the patch unless both or neither name that key.
+   * Merges two lists by key. If any item has a secondary key, existing items keep their order.
+   * Kustomize drops a patch item if only one of the two matching items sets the secondary key.
    */
   private List<YamlNode> merge(String key, List<YamlNode> base, List<YamlNode> patch) {
     boolean isInPlace = Stream.concat(base.stream(), patch.stream())
@@ -184,7 +191,9 @@ record StrategicMerge(BuiltResource resource, BuildNotes notes) {
     return written != null && written.key() == entry.key();
   }
 
-  /** Returns what tells the items of a list apart; empty where the list is one value. */
+  /**
+   * Returns the merge key of a list field, or an empty string if the list is replaced as a whole.
+   */
   private String key(String field) {
     K8sObject object = resource.object();
     if (!ApiGroups.isBuiltIn(object.group())

@@ -12,8 +12,8 @@ import java.util.Map;
 import java.util.function.UnaryOperator;
 
 /**
- * Values with a part of them replaced. What is not replaced stays the same, with its places; what
- * is put in stands where it was written.
+ * Functional updates of immutable YAML nodes. Unchanged nodes keep their identity and source
+ * location, and inserted nodes keep the location they were defined at.
  */
 final class YamlEdits {
   private YamlEdits() {}
@@ -22,7 +22,9 @@ final class YamlEdits {
     return node == null || node instanceof YamlScalar scalar && scalar.isNull();
   }
 
-  /** Returns a map with what stands below a path changed; itself where nothing stands there. */
+  /**
+   * Applies an edit to the value at a path. Returns the node unchanged if the path does not exist.
+   */
   static YamlNode change(YamlNode node, UnaryOperator<YamlNode> edit, String... path) {
     if (path.length == 0) {
       return edit.apply(node);
@@ -33,7 +35,7 @@ final class YamlEdits {
         : ((YamlMap) node).with(entry.key(), change(entry.value(), edit, rest(path)));
   }
 
-  /** Returns a list with every item changed, a map with every value, and a scalar changed. */
+  /** Applies an edit to each item of a list, to each value of a map, or to a scalar itself. */
   static YamlNode each(YamlNode node, UnaryOperator<YamlNode> edit) {
     if (node instanceof YamlList list) {
       List<YamlNode> items = list.items().stream().map(edit).toList();
@@ -52,7 +54,9 @@ final class YamlEdits {
     return edit.apply(node);
   }
 
-  /** Returns a value with each word changed that only YAML 1.1 takes for a boolean: {@code yes}. */
+  /**
+   * Applies an edit to every scalar that only YAML 1.1 treats as a boolean, such as {@code yes}.
+   */
   static YamlNode words(YamlNode node, UnaryOperator<YamlNode> edit) {
     if (node instanceof YamlScalar word) {
       return word.text().length() < 4 && ScalarTypes.retyped(word).orElse("").equals("a boolean")
@@ -62,7 +66,7 @@ final class YamlEdits {
     return each(node, value -> words(value, edit));
   }
 
-  /** Returns an edit that changes the text of a scalar, and nothing else. */
+  /** Returns an edit that changes only the text of a scalar. */
   static UnaryOperator<YamlNode> text(UnaryOperator<String> edit) {
     return node -> {
       String text = edit.apply(node.textAt());
@@ -70,7 +74,10 @@ final class YamlEdits {
     };
   }
 
-  /** Returns a map with the entries of another one as well; a value that is no map has none. */
+  /**
+   * Merges the entries of {@code more} into {@code node}. A value that is not a map counts as
+   * empty.
+   */
   static YamlNode joined(YamlNode node, YamlNode more) {
     if (!(node instanceof YamlMap map) || !(more instanceof YamlMap other)) {
       return node instanceof YamlMap ? node : more;
@@ -81,10 +88,10 @@ final class YamlEdits {
   }
 
   /**
-   * Returns a map with a value below a path of keys; the maps on it are made where they are absent.
-   * A value that is null leaves the map as it is.
+   * Sets the value at a path and creates missing maps along it. A null value leaves the map
+   * unchanged.
    *
-   * @param key stands for the keys that are made
+   * @param key supplies the source location for created keys
    */
   static YamlMap set(YamlMap map, YamlScalar key, YamlNode value, String... path) {
     if (isNull(value)) {

@@ -1,2 +1,2 @@
-/** What kustomizations make of the objects that they name, as {@code kubectl kustomize} does it. */
+/** Evaluates kustomizations the way {@code kubectl kustomize} does. */
 package io.github.kafkak3s.manifests.kustomize;

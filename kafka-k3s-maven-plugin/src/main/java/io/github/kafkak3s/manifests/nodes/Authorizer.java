@@ -5,27 +5,27 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * Who may do what at a node, as Kafka's {@code StandardAuthorizer} reads its options.
+ * A Kafka node's authorization settings, as interpreted by {@code StandardAuthorizer}.
  *
- * @param options the options of the node
+ * @param options the node's configuration
  */
 public record Authorizer(Options options) {
-  /** The option with its class. */
+  /** The config property that names the authorizer class. */
   public static final String CLASS = "authorizer.class.name";
 
-  /** The option that lets everyone use what has no ACL. */
+  /** The config property that allows all access to resources without ACLs. */
   public static final String EVERYONE = "allow.everyone.if.no.acl.found";
 
-  /** The option with the principals that need no ACL, parted by semicolons. */
+  /** The config property that lists the super users, separated by semicolons. */
   public static final String SUPER_USERS = "super.users";
 
-  /** What a principal begins with. */
+  /** The prefix of user principals. */
   public static final String USER = "User:";
 
   /** The principal of clients that do not authenticate. */
   public static final String ANONYMOUS = "User:ANONYMOUS";
 
-  /** Returns whether there is one; false where that is unknown. */
+  /** Returns whether an authorizer is configured; false if unknown. */
   public boolean isSet() {
     return options
         .withImageDefaults(CLASS)
@@ -33,20 +33,18 @@ public record Authorizer(Options options) {
         .isPresent();
   }
 
-  /** Returns whether there is surely none, so that every client may do everything. */
+  /** Returns whether there is definitely no authorizer, so all clients have full access. */
   public boolean isAbsent() {
     return !isSet() && (options.complete() || options.withImageDefaults(CLASS).isPresent());
   }
 
-  /** Returns whether clients need no ACL, be they unauthenticated; false where that is unknown. */
+  /** Returns whether even unauthenticated clients have access without an ACL; false if unknown. */
   public boolean isOpen() {
     return options.flag(EVERYONE).orElse(false)
         || superUsers().filter(users -> users.contains(ANONYMOUS)).isPresent();
   }
 
-  /**
-   * Returns the principals of the super users, {@code User:kafka}; empty where they are unknown.
-   */
+  /** Returns the super user principals, such as {@code User:kafka}, or empty if unknown. */
   public Optional<List<String>> superUsers() {
     Optional<NodeOption> option = options.withImageDefaults(SUPER_USERS);
     if (option.isEmpty()) {

@@ -5,17 +5,22 @@ import io.github.kafkak3s.core.kafka.SecurityProtocol;
 import java.util.Locale;
 import java.util.Optional;
 
-/** Whether a listener asks its clients for a certificate: what {@code ssl.client.auth} means. */
+/**
+ * Whether a listener requests or requires a client certificate, as set by {@code ssl.client.auth}.
+ */
 public enum ClientCertificate {
   NONE,
   REQUESTED,
   REQUIRED,
-  /** The value of the option is unknown. */
+  /** The value of {@code ssl.client.auth} is unknown. */
   UNKNOWN;
 
   private static final String OPTION = "ssl.client.auth";
 
-  /** Returns it for a listener. With SASL only the option of the listener counts (KIP-684). */
+  /**
+   * Returns the setting for a listener. For SASL listeners, only the listener-prefixed property
+   * applies (KIP-684).
+   */
   public static ClientCertificate of(
       Options options, String listener, Optional<SecurityProtocol> protocol) {
     if (protocol.isPresent() && !protocol.get().isEncrypted()) {

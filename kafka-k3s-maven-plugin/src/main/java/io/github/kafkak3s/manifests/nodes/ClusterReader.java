@@ -19,19 +19,19 @@ import java.util.Optional;
 import java.util.Set;
 
 /**
- * Groups nodes into clusters: those of one workload, of one label {@code kafka-k3s/cluster}, or
- * whose quorums share a member; a workload that names no quorum goes with the only one there is,
- * and so do brokers that name their controllers wrongly.
+ * Groups Kafka nodes into clusters. Nodes belong together if they share a workload, a {@code
+ * kafka-k3s/cluster} label or a quorum member. If there is only one quorum, workloads without
+ * quorum settings and brokers with wrong controller addresses are assigned to it.
  */
 public final class ClusterReader {
 
   private ClusterReader() {}
 
   /**
-   * What tells a workload's cluster.
+   * A group of workloads, with the data used to decide which cluster they belong to.
    *
-   * @param members the quorum that its nodes name, each by its pod where the bundle has it
-   * @param hosts the hosts of that quorum
+   * @param members the configured quorum members, identified by pod if the pod is in the bundle
+   * @param hosts the resolved hosts of the quorum members
    */
   private record Group(
       String namespace,
@@ -92,8 +92,8 @@ public final class ClusterReader {
     }
 
     /**
-     * Returns whether a host that its nodes name may be one of some controllers, misspelt, or
-     * neither name any.
+     * Returns whether this group's quorum hosts may be misspelt names of the given controllers, or
+     * neither group configures a quorum.
      */
     boolean mayMean(Group controllers) {
       if (!K8sObject.maybeSameNamespace(namespace, controllers.namespace)
@@ -153,7 +153,7 @@ public final class ClusterReader {
     }
   }
 
-  /** Joins the only brokers without controllers with the only controllers without brokers. */
+  /** If there is exactly one broker-only group and one controller-only group, merges them. */
   private static void joinBrokers(List<Group> groups) {
     List<Group> brokers = new ArrayList<>();
     List<Group> controllers = new ArrayList<>();
@@ -200,7 +200,10 @@ public final class ClusterReader {
     return new KafkaCluster(group.namespace(), group.nodes(), voters);
   }
 
-  /** Returns the static quorum that a node has written, where it can be read. */
+  /**
+   * Parses a node's {@code controller.quorum.voters}. Returns empty if it is absent, unknown or
+   * malformed.
+   */
   static Optional<Voters> voters(Options declared) {
     Optional<NodeOption> fact = declared.withImageDefaults("controller.quorum.voters");
     if (fact.isEmpty() || fact.get().value().isEmpty()) {

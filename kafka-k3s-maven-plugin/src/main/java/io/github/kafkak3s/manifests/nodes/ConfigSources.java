@@ -18,7 +18,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 
-/** Collects the options of one node in its two views. */
+/** Collects the effective and the declared configuration of one Kafka node. */
 final class ConfigSources {
   private final ResolvedPod node;
   private final OptionCatalogue catalogue;
@@ -31,20 +31,21 @@ final class ConfigSources {
     this.namespace = namespace;
   }
 
-  /** Returns what could not be read so far. */
+  /** Returns the config sources that could not be analyzed so far. */
   Set<Unresolved> unresolved() {
     return unresolved;
   }
 
-  /** Returns what the image really makes of everything. */
+  /** Returns the configuration that Kafka actually receives. */
   OptionsBuilder effective() {
     return collect(false, Optional.empty());
   }
 
   /**
-   * Returns what the author meant.
+   * Returns the configuration that the author intended.
    *
-   * @param unreadFile the mounted file that was taken for this node's though nothing reads it
+   * @param unreadFile a mounted properties file that appears to be meant for this node but is never
+   * read
    */
   OptionsBuilder declared(Optional<ConfigFile> unreadFile) {
     return collect(true, unreadFile);
@@ -82,8 +83,9 @@ final class ConfigSources {
   }
 
   /**
-   * Images that people build of their own take variables as those that they know do. Beside
-   * Bitnami's prefix, a shorter name counts where it is one of Kafka's options.
+   * Assumes that a custom image maps environment variables like the known images. If Bitnami's
+   * {@code KAFKA_CFG_} prefix is in use, plain {@code KAFKA_} variables count only if they name a
+   * Kafka property.
    */
   private void addGuessedVariables(OptionsBuilder options) {
     boolean hasBoth = node.main().environment().all().stream()
@@ -97,7 +99,7 @@ final class ConfigSources {
     }
   }
 
-  /** Adds the file that is read; false where there is none. */
+  /** Adds the properties file that Kafka reads. Returns false if there is none. */
   private boolean addFile(OptionsBuilder options) {
     Optional<LocatedText> text = node.readText();
     Optional<ConfigFile> mounted = node.readFile();
@@ -134,7 +136,7 @@ final class ConfigSources {
     if (!fileWins) {
       options.environment(image::option);
     }
-    // Apache's images have a whole file, which nothing is added to.
+    // Apache images use their default file only if nothing else is configured.
     if (image.isOfApache() ? options.isEmpty() && !mayHaveFile : !fileWins) {
       options.stock(image.defaultOptions(catalogue), node.container().envPlace());
     }
@@ -144,8 +146,8 @@ final class ConfigSources {
   }
 
   /**
-   * Says of the first file that the image may read that the bundle does not show it; false where
-   * there is none.
+   * Records as unresolved the first config file that the image may read but the bundle does not
+   * contain. Returns false if there is no such file.
    */
   private boolean addHiddenFile(OptionsBuilder options) {
     for (String path : node.image().readFiles()) {
@@ -161,7 +163,10 @@ final class ConfigSources {
     return false;
   }
 
-  /** Both images bind to every address of the ports that the environment advertises. */
+  /**
+   * If {@code listeners} is unset, the Apache and Confluent images derive it from the advertised
+   * ports and bind to 0.0.0.0.
+   */
   private void addDerivedListeners(OptionsBuilder options) {
     Optional<NodeOption> advertised = options.get("advertised.listeners");
     if (options.get("listeners").isPresent()

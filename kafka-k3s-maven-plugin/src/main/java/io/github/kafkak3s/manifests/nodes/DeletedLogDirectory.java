@@ -13,25 +13,25 @@ import java.util.Set;
 import java.util.regex.Pattern;
 
 /**
- * A command that empties a log directory at every start of a pod, before Kafka runs.
+ * A command that wipes a Kafka log directory on every pod start, before Kafka runs.
  *
- * @param container the container that calls it
- * @param command the call, for messages
- * @param directory what it empties
+ * @param container the container that runs the command
+ * @param command the command line, for messages
+ * @param directory the wiped log directory
  */
 public record DeletedLogDirectory(
     Container container, String command, Place place, LogDirectory directory) {
-  /** Tests of {@code find} that leave some files alone. */
+  /** The {@code find} tests that restrict deletion to some files. */
   private static final Set<String> CHOOSING = Set.of(
       "-name", "-iname", "-path", "-regex", "-mtime", "-mmin", "-newer", "-size", "-empty",
       "-user");
 
-  /** What stands for whatever lies in a log directory. */
+  /** Sample file names that represent the content of a log directory. */
   private static final List<String> CONTENT = List.of("orders-0", "meta.properties");
 
   /**
-   * Returns the first of a node; empty where each command may be left out, or spares its files. The
-   * first pod of a workload speaks for the others.
+   * Returns the first command that always wipes a log directory of the node. Conditional and
+   * partial deletions are ignored. Only the first pod of a workload is checked.
    */
   public static Optional<DeletedLogDirectory> of(KafkaNode node) {
     if (node.index() > 0) {
@@ -76,7 +76,7 @@ public record DeletedLogDirectory(
     return false;
   }
 
-  /** Returns the whole name of a file that is named from the working directory, where known. */
+  /** Resolves a relative file name against the command's working directory, if that is known. */
   private static String target(Command command, String name) {
     boolean isRelative = !name.isEmpty() && !name.startsWith("/") && !name.startsWith("-");
     return isRelative
@@ -89,7 +89,8 @@ public record DeletedLogDirectory(
   }
 
   /**
-   * Returns whether the options of {@code rm} hold the one for directories, alone or with others.
+   * Returns whether the arguments of {@code rm} include the recursive flag, alone or combined with
+   * other flags.
    */
   private static boolean isRecursive(List<String> words) {
     return words.contains("--recursive")
@@ -130,7 +131,8 @@ public record DeletedLogDirectory(
   }
 
   /**
-   * Returns whether a target is a directory, one above it, or a pattern for all that lies in it.
+   * Returns whether the target is the directory, an ancestor of it, or a glob that matches all its
+   * content.
    */
   private static boolean covers(String target, boolean isPattern, String path) {
     String[] wanted =

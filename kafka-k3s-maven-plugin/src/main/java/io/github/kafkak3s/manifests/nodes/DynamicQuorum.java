@@ -6,8 +6,8 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * The dynamic quorum of a cluster of ours. Which controllers vote stands on their disks alone, but
- * there the program that provisions the cluster makes each of them a voter.
+ * Detects the dynamic controller quorum of a generated cluster. The actual voter set is stored only
+ * on the controllers' disks, but the provisioner makes every controller a voter.
  */
 public final class DynamicQuorum {
   static final String BOOTSTRAP = "controller.quorum.bootstrap.servers";
@@ -16,8 +16,8 @@ public final class DynamicQuorum {
   private DynamicQuorum() {}
 
   /**
-   * Returns whether a node is of such a quorum. It has no static list of voters, or the one from
-   * before the quorum grew, which is no longer than the list of bootstrap servers.
+   * Returns whether a node belongs to a generated dynamic quorum. Such a node has either no static
+   * voter list, or a list from before a scale-up that is not longer than the bootstrap server list.
    */
   public static boolean has(KafkaNode node) {
     int voters =
@@ -27,7 +27,10 @@ public final class DynamicQuorum {
         && node.declared().list(BOOTSTRAP).map(List::size).orElse(0) >= voters;
   }
 
-  /** Returns the voters among the nodes of a cluster; empty where its quorum is another one. */
+  /**
+   * Returns the voters among a cluster's nodes, or empty if the cluster has no generated dynamic
+   * quorum.
+   */
   public static Optional<Voters> voters(List<KafkaNode> nodes) {
     List<Voter> voters = new ArrayList<>();
     Optional<NodeOption> servers = Optional.empty();

@@ -6,19 +6,18 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * What prepares a node's empty disk ({@code kafka-storage format}).
+ * Describes how a Kafka node's empty disk is formatted ({@code kafka-storage format}).
  *
- * @param clusterId the cluster id, if it is known
- * @param clusterIdPlace where the id stands, or would stand
- * @param isRandom whether the id is made anew at each start or in each pod
- * @param guard what keeps a controller from formatting an empty disk
- * @param place where the step stands
- * @param arguments the words after {@code format}, where they are known
- * @param unwritten the files among them that the script writes only afterwards, and that nothing
- *     mounts
- * @param missing the properties file that it is given, where surely nothing provides it
- * @param options what it reads, where that is another file than the one that Kafka starts with
- * @param container the container that calls it, where one does
+ * @param clusterId the cluster ID, if known
+ * @param clusterIdPlace the location where the ID is set, or where it should be set
+ * @param isRandom whether a new ID is generated on each start or in each pod
+ * @param guard the safeguard that stops a controller from formatting an empty disk
+ * @param place the location of the format step
+ * @param arguments the arguments after {@code format}, if known
+ * @param unwritten the file arguments that are not mounted and that the script writes only later
+ * @param missing the properties file argument, if that file definitely does not exist
+ * @param options the configuration that the command reads, if it differs from Kafka's own file
+ * @param container the container that runs the command, if any
  */
 public record FormatCommand(
     By by,
@@ -32,7 +31,7 @@ public record FormatCommand(
     Optional<String> missing,
     Optional<Options> options,
     Optional<Container> container) {
-  /** Returns whether its arguments may leave a new cluster without eligible leader replicas. */
+  /** Returns whether the arguments may disable Eligible Leader Replicas in a new cluster. */
   public boolean mayDisableEligibleLeaders() {
     return arguments.stream()
         .anyMatch(word -> word.contains("eligible.leader.replicas.version=0")
@@ -40,30 +39,30 @@ public record FormatCommand(
             || word.equals("-r"));
   }
 
-  /** What formats. */
+  /** The component that formats the disk. */
   public enum By {
-    /** Nothing: the node cannot start on an empty disk. */
+    /** Nothing formats the disk, so the node cannot start with an empty volume. */
     NOTHING,
     /** The image's own entrypoint. */
     IMAGE,
     /** A script or command of the bundle, in an init container or before Kafka starts. */
     SCRIPT,
-    /** Something that could not be followed. */
+    /** The startup could not be analyzed. */
     UNKNOWN
   }
 
   /**
-   * What keeps a controller from formatting an empty disk: a majority of empty voters would elect a
-   * leader and erase the cluster.
+   * The safeguard that stops a controller from formatting an empty disk. Without a safeguard, a
+   * majority of empty voters could elect a leader and erase the cluster's metadata.
    */
   public enum Guard {
-    /** Nothing: it is formatted at every start. */
+    /** No safeguard: the format command runs on every start. */
     NONE,
-    /** A policy, which allows it because the cluster may still form. */
+    /** A format policy that allows formatting, because the cluster may still be bootstrapping. */
     OPEN_POLICY,
-    /** A policy, which allows it only for single pods. */
+    /** A format policy that allows formatting only for specific pods. */
     POLICY,
-    /** The other controllers, which it asks first. */
+    /** The node queries the other controllers before formatting. */
     CONTROLLERS
   }
 }

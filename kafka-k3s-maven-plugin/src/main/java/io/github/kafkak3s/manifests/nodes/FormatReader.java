@@ -20,15 +20,18 @@ import java.util.List;
 import java.util.Optional;
 import java.util.regex.Pattern;
 
-/** Finds what formats a node's disk. */
+/** Finds the command or entrypoint that formats a Kafka node's disk. */
 record FormatReader(ResolvedPod node, OptionCatalogue catalogue, boolean isZooKeeper) {
-  /** The key of a generated ConfigMap that says which empty disks may be formatted. */
+  /** The key in the generated ConfigMap that lists which empty disks may be formatted. */
   private static final String POLICY = "format.policy";
 
-  /** The program of a generated bundle that asks the other controllers. */
+  /** The main class in generated bundles that queries the other controllers before formatting. */
   private static final String PROGRAM = "io.github.kafkak3s.node.EmptyDisk";
 
-  /** The tool behind another program, the classes that format, and steps of the entrypoints. */
+  /**
+   * Matches indirect formatting: a wrapped kafka-storage call, its Java classes, or image
+   * entrypoint scripts.
+   */
   private static final Pattern INDIRECT = Pattern.compile(
       "(?:kafka-storage(?:[.]sh)?|StorageTool) format|KafkaDockerWrapper|/docker/ensure|/kafka/setup[.]sh");
 
@@ -49,7 +52,7 @@ record FormatReader(ResolvedPod node, OptionCatalogue catalogue, boolean isZooKe
     if (main.kind() == ProcessLaunch.Kind.ENTRYPOINT) {
       return byImage(main.environment());
     }
-    // An init container's own image may do anything.
+    // The entrypoint of an init container's image could format the disk.
     boolean isFollowed = main.kind() == ProcessLaunch.Kind.SERVER;
     for (ProcessLaunch launch : launches) {
       isFollowed &= launch.isFollowed()
@@ -59,7 +62,7 @@ record FormatReader(ResolvedPod node, OptionCatalogue catalogue, boolean isZooKe
     return nothing(isFollowed ? By.NOTHING : By.UNKNOWN, main.program().place());
   }
 
-  /** Returns whether a script may format in another way than by a call of kafka-storage. */
+  /** Returns whether a script may format the disk without calling kafka-storage directly. */
   private static boolean mayFormat(ScriptRun run) {
     return run.commands().stream()
             .anyMatch(command -> INDIRECT.matcher(command.text()).find())
@@ -141,7 +144,9 @@ record FormatReader(ResolvedPod node, OptionCatalogue catalogue, boolean isZooKe
     return Guard.NONE;
   }
 
-  /** Returns what a call reads, where Kafka itself reads something else. */
+  /**
+   * Returns the configuration that a format command reads, or empty if it uses Kafka's own file.
+   */
   private Optional<Options> options(ProcessLaunch launch, FormatCall call) {
     LocatedText text = call.config().map(launch.files()::get).orElse(null);
     boolean isKafkas = text == null
@@ -186,7 +191,9 @@ record FormatReader(ResolvedPod node, OptionCatalogue catalogue, boolean isZooKe
     return nothing(environment.complete() ? By.NOTHING : By.UNKNOWN, envPlace());
   }
 
-  /** Returns whether a variable is a field of the pod that is another one in each pod. */
+  /**
+   * Returns whether a variable comes from a field that differs per pod: the UID or the IP address.
+   */
   private boolean isOfPod(Variable variable) {
     return node.container().env().stream()
         .filter(entry -> entry.name().equals(variable.name()))

@@ -4,14 +4,14 @@ import io.github.kafkak3s.manifests.start.ConfigFile;
 import java.util.List;
 
 /**
- * The readiness probe by which a generated pod waits until its replicas are in sync: an agent in
- * the broker's JVM writes into a file what is missing.
+ * The readiness probe that keeps a generated pod unready until its replicas are in sync. A Java
+ * agent in the broker writes the sync status to a file, and the probe reads that file.
  */
 public final class InSyncProbe {
-  /** What the file says once nothing is missing; {@code node.ReadinessAgent} writes it. */
+  /** The status that {@code node.ReadinessAgent} writes when all replicas are in sync. */
   public static final String READY = "in sync";
 
-  /** Prints what is missing, so that the pod's events say it. */
+  /** The probe command. It prints the status so that it appears in the pod's events. */
   private static final String COMMAND =
       "read -r state <%s; echo \"$state\"; [ \"$state\" = '" + READY + "' ]";
 
@@ -19,22 +19,22 @@ public final class InSyncProbe {
 
   private InSyncProbe() {}
 
-  /** Returns the command that reads a file. */
+  /** Returns the probe command for the given status file. */
   public static List<String> command(String file) {
     return List.of("/bin/sh", "-c", COMMAND.formatted(file));
   }
 
-  /** Returns the option of the JVM that starts the agent. */
+  /** Returns the JVM option that starts the agent. */
   public static String agent(String directory, String properties, String file) {
     return AGENT.formatted(directory) + properties + "," + file;
   }
 
-  /** Returns whether an option of the JVM starts the agent. */
+  /** Returns whether a JVM option starts the agent. */
   public static boolean isAgent(String option) {
     return option.startsWith("-javaagent:") && option.contains(AGENT.substring(AGENT.indexOf("/")));
   }
 
-  /** Returns whether a pod is ready by its replicas, as generated bundles have it. */
+  /** Returns whether the node's readiness probe is the generated in-sync probe. */
   public static boolean decides(KafkaNode node) {
     List<String> words = node.container().node().textsAt("readinessProbe", "exec", "command");
     return isOwn(words) || words.stream().anyMatch(word -> isScript(node, word));
@@ -50,7 +50,7 @@ public final class InSyncProbe {
     return end > file && words.equals(command(line.substring(file, end)));
   }
 
-  /** Bundles with older defaults run a script, which calls a tool of Kafka. */
+  /** Detects the probe script of bundles with older defaults, which calls a Kafka CLI tool. */
   private static boolean isScript(KafkaNode node, String path) {
     ConfigFile file = node.started().files().configs().get(path);
     return file != null

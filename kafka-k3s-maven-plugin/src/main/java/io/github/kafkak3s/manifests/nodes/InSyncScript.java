@@ -6,27 +6,29 @@ import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 
 /**
- * The script by which the readiness probe waits until the replicas of a broker are in sync, in
- * bundles with defaults of level 5. It needs {@code POD_NAME} and a POSIX shell with {@code sed},
- * {@code grep}, {@code tr} and {@code tail}, which both images have.
+ * The readiness probe script that waits until a broker's replicas are in sync. Used by bundles with
+ * defaults level 5. It needs {@code POD_NAME} and a POSIX shell with {@code sed}, {@code grep},
+ * {@code tr} and {@code tail}, which both supported images provide.
  *
- * @param config the directory of {@code <pod>.properties}
- * @param scratch a directory that it may write to
- * @param process a file like {@code /proc/1/stat}, whose 22nd word is another one at each start
- * @param topics the command line of {@code kafka-topics}, with what makes it connect
+ * @param config the directory that contains {@code <pod>.properties}
+ * @param scratch a writable directory
+ * @param process a file such as {@code /proc/1/stat}, whose 22nd field changes on every restart
+ * @param topics the {@code kafka-topics} command line, including connection arguments
  */
 public record InSyncScript(String config, String scratch, String process, String topics) {
-  /** The key of the ConfigMap, and the name of the file. */
+  /** The script's ConfigMap key and file name. */
   public static final String KEY = "in-sync.sh";
 
   private static final String TEMPLATE = Resources.text(InSyncScript.class, KEY);
 
-  /** Any such script: what stands in place of the parameters is a word or a simple command. */
+  /**
+   * Matches the script with any parameter values, as long as each is a word or a simple command.
+   */
   private static final Pattern ANY = Pattern.compile(Arrays.stream(TEMPLATE.split("@[a-z]+@", -1))
       .map(Pattern::quote)
       .collect(Collectors.joining("[\\w ./=-]*")));
 
-  /** Returns the script. */
+  /** Returns the script with the parameters filled in. */
   public String text() {
     return TEMPLATE
         .replace("@config@", config)
@@ -35,7 +37,7 @@ public record InSyncScript(String config, String scratch, String process, String
         .replace("@topics@", topics);
   }
 
-  /** Returns whether a text is such a script, whatever its parameters. */
+  /** Returns whether a text is this script, with any parameter values. */
   static boolean isOne(String text) {
     return ANY.matcher(text).matches();
   }

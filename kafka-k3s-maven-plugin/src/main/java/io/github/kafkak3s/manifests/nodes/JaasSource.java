@@ -11,25 +11,28 @@ import java.util.Optional;
 import java.util.function.IntFunction;
 
 /**
- * Where a listener with SASL takes its login modules from (Kafka's class {@code JaasContext}): the
- * option of one of its mechanisms, else the login file of the JVM.
+ * The source of a SASL listener's login modules. As in Kafka's {@code JaasContext}, the
+ * per-mechanism config property takes precedence over the JVM's JAAS file.
  *
- * @param by the option's name, or the file's path
- * @param jaas what stands in it
- * @param places from the number of a line, counted from 1, to its place
+ * @param by the property name or file path
+ * @param jaas the parsed JAAS configuration
+ * @param places maps a 1-based line number to its source location
  */
 public record JaasSource(String by, boolean isFile, JaasText jaas, IntFunction<Place> places) {
-  /** The option, which Kafka reads only with the names of listener and mechanism before it. */
+  /** The JAAS config property. Brokers read it only with a listener and mechanism prefix. */
   public static final String OPTION = "sasl.jaas.config";
 
-  /** The section of a login file that every listener takes which has none of its own. */
+  /** The JAAS file section used by listeners that have no section of their own. */
   public static final String SECTION = "KafkaServer";
 
   public static String option(NodeListener listener, String mechanism) {
     return listener.option(mechanism.toLowerCase(Locale.ROOT) + "." + OPTION);
   }
 
-  /** Returns what a listener takes for a mechanism, where it is known but for passwords. */
+  /**
+   * Returns the JAAS configuration for a listener and mechanism, if everything except passwords is
+   * known.
+   */
   public static Optional<JaasSource> of(KafkaNode node, NodeListener listener, String mechanism) {
     String name = option(listener, mechanism);
     Optional<NodeOption> written = node.declared().explicit(name);
@@ -39,7 +42,7 @@ public record JaasSource(String by, boolean isFile, JaasText jaas, IntFunction<P
             .map(jaas -> new JaasSource(name, false, jaas, line -> written.get().givenAt()));
   }
 
-  /** Returns the text of the login file, where the bundle holds it. */
+  /** Returns the JAAS file, if the bundle contains it. */
   private static Optional<JaasSource> ofFile(KafkaNode node) {
     Optional<RequiredFile> needed = RequiredFile.login(node);
     for (ConfigFile file : node.files()) {
@@ -51,7 +54,7 @@ public record JaasSource(String by, boolean isFile, JaasText jaas, IntFunction<P
     return Optional.empty();
   }
 
-  /** Returns the login modules of a listener; none where Kafka finds none. */
+  /** Returns the login modules that Kafka would find for a listener; may be empty. */
   public List<Module> modules(NodeListener listener) {
     String own = listener.name().toLowerCase(Locale.ROOT) + "." + SECTION;
     List<Module> shared = List.of();

@@ -18,7 +18,9 @@ import java.util.regex.Pattern;
 public record JvmPort(String what, int number, Variable variable) {
   private static final String JMX_ITSELF = "JMX";
 
-  /** Variables with a port number; the images copy the second one to the first. */
+  /**
+   * The variables that hold a JMX port. The images copy {@code KAFKA_JMX_PORT} to {@code JMX_PORT}.
+   */
   private static final List<String> PORTS = List.of("JMX_PORT", "KAFKA_JMX_PORT");
 
   private static final List<String> OPTIONS =
@@ -26,11 +28,11 @@ public record JvmPort(String what, int number, Variable variable) {
   private static final Pattern JMX =
       Pattern.compile("-Dcom\\.sun\\.management\\.jmxremote\\.port=([0-9]{1,5})(?![0-9])");
 
-  /** Argument of the Prometheus exporter's agent: {@code [host:]port:config}. */
+  /** Matches the argument of the Prometheus JMX exporter agent: {@code [host:]port:config}. */
   private static final Pattern AGENT =
       Pattern.compile("-javaagent:[^ =]{1,512}=(?:[^ =:]{1,255}:)?([0-9]{1,5}):[^ ]");
 
-  /** The debugger's agent listens only with {@code server=y}. */
+  /** Matches the JDWP debug agent, which listens on a port only with {@code server=y}. */
   private static final Pattern DEBUGGER = Pattern.compile(
       "jdwp[=:](?=[^ ]{0,255}server=y)[^ ]{0,255}address=(?:[^ ,:]{1,255}:)?([0-9]{1,5})(?![0-9.])");
 
@@ -59,8 +61,9 @@ public record JvmPort(String what, int number, Variable variable) {
   }
 
   /**
-   * Returns whether Kafka's tools open it too where a probe or kubectl runs them. These do not get
-   * what only the start script exports, and do not read what is for the server alone.
+   * Returns whether Kafka's CLI tools also open this port when run by a probe or {@code kubectl
+   * exec}. They do not inherit variables exported by the start script, and ignore server-only
+   * variables.
    */
   public boolean isOpenedByTools() {
     return variable.source() != Variable.Source.SCRIPT

@@ -12,10 +12,10 @@ import java.util.TreeSet;
 /**
  * The Kafka nodes of a bundle that form one cluster.
  *
- * @param namespace its namespace; empty where none is written
- * @param nodes its nodes in the order of workloads and ordinals; at least one
- * @param voters the static quorum as the first node that has one has it written, or the dynamic one
- *     of a cluster of ours
+ * @param namespace the namespace, or an empty string if unspecified
+ * @param nodes the nodes, ordered by workload and ordinal; never empty
+ * @param voters the dynamic quorum of a generated cluster, or else the static quorum of the first
+ * node that configures one
  */
 public record KafkaCluster(String namespace, List<KafkaNode> nodes, Optional<Voters> voters) {
   public KafkaCluster {
@@ -23,29 +23,29 @@ public record KafkaCluster(String namespace, List<KafkaNode> nodes, Optional<Vot
   }
 
   /**
-   * Returns its name for people: namespace and name of the first of its workloads,
-   * {@code kafka/kafka}; the name alone where no namespace is written.
+   * Returns the display name: the namespace and name of the first workload, such as {@code
+   * kafka/kafka}. An unspecified namespace is omitted.
    */
   public String name() {
     return workloads().get(0).object().qualifiedName();
   }
 
-  /** Returns the entries of {@link #voters}; none where they are unknown. */
+  /** Returns the entries of {@link #voters}, or an empty list if they are unknown. */
   public List<Voter> voterList() {
     return voters.isPresent() ? voters.get().voters() : List.of();
   }
 
-  /** Returns the nodes with the role broker. */
+  /** Returns the nodes that have the broker role. */
   public List<KafkaNode> brokers() {
     return with(Role.BROKER);
   }
 
-  /** Returns the nodes with the role controller. */
+  /** Returns the nodes that have the controller role. */
   public List<KafkaNode> controllers() {
     return with(Role.CONTROLLER);
   }
 
-  /** Returns the nodes whose roles are not known: brokers or controllers. */
+  /** Returns the nodes whose roles are unknown. */
   public List<KafkaNode> others() {
     return nodes.stream().filter(node -> node.roles().isEmpty()).toList();
   }
@@ -54,7 +54,7 @@ public record KafkaCluster(String namespace, List<KafkaNode> nodes, Optional<Vot
     return nodes.stream().filter(node -> node.roles().contains(role)).toList();
   }
 
-  /** Returns the distinct ids of the brokers; empty where any of them is unknown. */
+  /** Returns the distinct broker IDs, or empty if any ID is unknown. */
   public Optional<Set<Integer>> brokerIds() {
     Set<Integer> ids = new TreeSet<>();
     for (KafkaNode broker : brokers()) {
@@ -66,7 +66,7 @@ public record KafkaCluster(String namespace, List<KafkaNode> nodes, Optional<Vot
     return Optional.of(ids);
   }
 
-  /** Returns whether roles, ids and options of every node are known. */
+  /** Returns whether the roles, ID and configuration of every node are known. */
   public boolean isComplete() {
     for (KafkaNode node : nodes) {
       if (!node.declared().complete() || node.roles().isEmpty() || node.nodeId().isEmpty()) {
@@ -76,7 +76,7 @@ public record KafkaCluster(String namespace, List<KafkaNode> nodes, Optional<Vot
     return true;
   }
 
-  /** Returns whether one of its nodes runs with ZooKeeper. */
+  /** Returns whether any node runs in ZooKeeper mode. */
   public boolean isZooKeeper() {
     for (KafkaNode node : nodes) {
       if (node.isZooKeeper()) {
@@ -86,12 +86,12 @@ public record KafkaCluster(String namespace, List<KafkaNode> nodes, Optional<Vot
     return false;
   }
 
-  /** Returns the workloads that make its pods, in order. */
+  /** Returns the workloads that create the cluster's pods, in order. */
   public List<Workload> workloads() {
     return nodes.stream().map(KafkaNode::workload).distinct().toList();
   }
 
-  /** Returns the oldest release among its nodes. */
+  /** Returns the oldest Kafka release that any node runs. */
   public KafkaRelease release() {
     KafkaRelease oldest = nodes.get(0).release();
     for (KafkaNode node : nodes) {
@@ -102,12 +102,12 @@ public record KafkaCluster(String namespace, List<KafkaNode> nodes, Optional<Vot
     return oldest;
   }
 
-  /** Returns whether the voters are known although controllers can join and leave. */
+  /** Returns whether the cluster has a dynamic quorum with known voters. */
   public boolean isDynamic() {
     return voters.isPresent() && voters.get().fact().name().equals(DynamicQuorum.BOOTSTRAP);
   }
 
-  /** Returns whether it is one node that is broker and controller: a development cluster. */
+  /** Returns whether the cluster has a single node, as is typical for development. */
   public boolean isSingle() {
     return nodes.size() == 1;
   }

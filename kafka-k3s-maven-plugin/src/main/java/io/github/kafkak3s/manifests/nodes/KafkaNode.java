@@ -32,26 +32,25 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /**
- * One pod that will run Kafka.
+ * A pod that runs Kafka, as inferred from the manifests.
  *
- * @param started how it comes to start Kafka
- * @param release the Kafka release that it is judged as: the tag's, else the nearest known one, the
- *     newest where nothing tells
- * @param isReleaseKnown whether the image's tag tells exactly this release or its line
- * @param format what prepares its disk
- * @param unreadFiles the mounted Kafka properties files that neither this pod nor another pod of
- *     the workload reads; none where the start could not be followed
- * @param declared the options as their author meant them: a mounted properties file though nothing
- *     reads it, environment and arguments
- * @param effective the options that will count
- * @param nodeId the node's id in the declared view; empty where it is unknown or absent
- * @param roles its roles in the declared view, read from voters and listeners where
- *     {@code process.roles} is absent; empty where they are unknown
- * @param listeners its listeners in the declared view; empty where they are unknown or malformed
- * @param logDirectories where it keeps its data, the metadata directory among them; in the declared
- *     view
- * @param voters the static quorum as this node has it written, where it can be read
- * @param runs what the init containers and the container do by scripts, in order
+ * @param started the analysis of how the pod starts Kafka
+ * @param release the Kafka release to check against: the release in the image tag, the nearest
+ * known release, or the newest if the tag has no version
+ * @param isReleaseKnown whether the image tag identifies this release or its minor version
+ * @param format how the node's disk is formatted
+ * @param unreadFiles the mounted Kafka properties files that no pod of the workload reads; empty if
+ * the startup could not be analyzed
+ * @param declared the intended configuration: environment, arguments and a mounted properties file,
+ * even if that file is never read
+ * @param effective the configuration that Kafka actually receives
+ * @param nodeId the declared node ID, or empty if unknown or unset
+ * @param roles the declared roles, inferred from voters and listeners if {@code process.roles} is
+ * unset; empty if unknown
+ * @param listeners the declared listeners; empty if unknown or malformed
+ * @param logDirectories the declared log directories, including the metadata log directory
+ * @param voters this node's static quorum, if it can be parsed
+ * @param runs the script runs of the init containers and the Kafka container, in order
  */
 public record KafkaNode(
     ResolvedPod started,
@@ -71,7 +70,7 @@ public record KafkaNode(
   private static final Pattern RECORDS = Pattern.compile(".*(data|logs?)(/.*)?");
   private static final Pattern REFERENCE = Pattern.compile("[$][{(]?([A-Za-z_][A-Za-z0-9_]*)");
 
-  /** Two nodes are one where they are the same pod's. */
+  /** Two nodes are equal if they represent the same pod. */
   @Override
   public boolean equals(Object other) {
     return other instanceof KafkaNode node
@@ -92,12 +91,12 @@ public record KafkaNode(
     return started.pod().workload();
   }
 
-  /** Returns which of the workload's pods it is, from 0. */
+  /** Returns the zero-based index of the pod within its workload. */
   public int index() {
     return started.pod().index();
   }
 
-  /** Returns its name; ends in {@code -?} where Kubernetes makes it up. */
+  /** Returns the pod name. It ends in {@code -?} if Kubernetes generates a random suffix. */
   public String podName() {
     return started.podName();
   }
@@ -107,7 +106,7 @@ public record KafkaNode(
     return started.container();
   }
 
-  /** Returns whose start-up contract it follows. */
+  /** Returns the image family whose startup conventions the container follows. */
   public KafkaImage image() {
     return started.image();
   }
@@ -123,7 +122,7 @@ public record KafkaNode(
     return image().user(container().image().tag().orElse(""));
   }
 
-  /** Returns the container's variables. */
+  /** Returns the environment variables of the Kafka process. */
   public Environment environment() {
     return started.main().environment();
   }
@@ -138,12 +137,15 @@ public record KafkaNode(
     return start().by() == KafkaStart.By.IMAGE;
   }
 
-  /** Returns the volume of the pod template that a path of the container lies on, if any. */
+  /** Returns the pod template's volume that contains a path in the container, if any. */
   public Optional<YamlMap> volumeAt(String path) {
     return container().mountOf(path).flatMap(mount -> workload().volume(mount.volume()));
   }
 
-  /** Returns whether Kafka's own classes load the stores of a listener, not a custom factory. */
+  /**
+   * Returns whether a listener's keystore and truststore are loaded by Kafka itself instead of a
+   * custom SSL engine factory.
+   */
   public boolean loadsStores(NodeListener listener) {
     return declared
         .firstExplicit(List.of(listener.option(CertificateReload.OPTION), CertificateReload.OPTION))
@@ -151,12 +153,17 @@ public record KafkaNode(
         .orElse(true);
   }
 
-  /** Returns whether it uses renewed certificates without a restart, as generated pods do. */
+  /**
+   * Returns whether the node reloads renewed certificates without a restart, as generated pods do.
+   */
   public boolean reloadsCertificates() {
     return declared.value(CertificateReload.OPTION).equals(Optional.of(CertificateReload.CLASS));
   }
 
-  /** Returns the files whose text the bundle holds: mounted, or copied by an init container. */
+  /**
+   * Returns the files whose content is in the bundle, either mounted or copied by an init
+   * container.
+   */
   public Collection<ConfigFile> files() {
     return started.files().configs().values();
   }
@@ -166,7 +173,7 @@ public record KafkaNode(
     return started.readFile();
   }
 
-  /** Returns the option that gives the id, {@code node.id} or {@code broker.id}. */
+  /** Returns the config property that sets the node ID: {@code node.id} or {@code broker.id}. */
   public Optional<NodeOption> idFact() {
     return idFact(declared);
   }
@@ -176,27 +183,27 @@ public record KafkaNode(
     return id.isPresent() ? id : declared.explicit("broker.id");
   }
 
-  /** Returns whether it stores partitions; false where the roles are unknown. */
+  /** Returns whether the node has the broker role; false if the roles are unknown. */
   public boolean isBroker() {
     return roles.contains(Role.BROKER);
   }
 
-  /** Returns whether it votes in the quorum; false where the roles are unknown. */
+  /** Returns whether the node has the controller role; false if the roles are unknown. */
   public boolean isController() {
     return roles.contains(Role.CONTROLLER);
   }
 
-  /** Returns whether it is a controller and no broker. */
+  /** Returns whether the node is a dedicated controller. */
   public boolean isOnlyController() {
     return isController() && !isBroker();
   }
 
-  /** Returns the entries of {@link #voters}; none where they are unknown. */
+  /** Returns the entries of {@link #voters}, or an empty list if they are unknown. */
   public List<Voter> voterList() {
     return voters.isPresent() ? voters.get().voters() : List.of();
   }
 
-  /** Returns whether it is run with ZooKeeper, as before Kafka 4.0. */
+  /** Returns whether the node runs in ZooKeeper mode, which Kafka 4.0 removed. */
   public boolean isZooKeeper() {
     return isZooKeeper(declared);
   }
@@ -207,16 +214,17 @@ public record KafkaNode(
   }
 
   /**
-   * Returns whether its image is older than a line such as {@code 3.7}, which the catalogue may not
-   * have; false where the tag does not say so.
+   * Returns whether the image tag is older than a version such as {@code 3.7}, even one that the
+   * catalogue does not cover. Returns false if the tag has no version.
    */
   public boolean isBefore(Threshold threshold) {
     return ReleaseReader.isBefore(threshold, container().image());
   }
 
   /**
-   * Returns the unread files that its author configures it by. None where what runs says by itself
-   * what the node is: then a file that nothing reads is dead, whatever it holds.
+   * Returns the unread properties files that were meant to configure this node. Returns an empty
+   * list if the effective configuration is already sufficient, because the files are then just
+   * unused.
    */
   public List<ConfigFile> meantFiles() {
     return isConfigured(effective) ? List.of() : unreadFiles;
@@ -231,7 +239,7 @@ public record KafkaNode(
         || effective.explicit("zookeeper.connect").isPresent();
   }
 
-  /** Returns the variables that a start script or another variable may hand on. */
+  /** Returns the names of the variables referenced by a start script or by another variable. */
   public Set<String> usedVariables() {
     List<String> texts = new ArrayList<>();
     for (ContainerRun run : runs) {
@@ -252,14 +260,17 @@ public record KafkaNode(
     return used;
   }
 
-  /** Returns whether a volume is for records: they are there, or its path says that they should. */
+  /**
+   * Returns whether a mount is meant for Kafka data: it holds a log directory, or its path suggests
+   * that it should.
+   */
   public boolean isForRecords(Container.Mount mount) {
     return RECORDS.matcher(mount.path()).matches()
         || logDirectories.stream()
             .anyMatch(directory -> directory.mount().equals(Optional.of(mount)));
   }
 
-  /** Returns whether a log may outlive its pod; true where its directories are unknown. */
+  /** Returns whether any log directory survives the pod; true if the directories are unknown. */
   public boolean keepsLog() {
     for (LogDirectory directory : logDirectories) {
       if (directory.isPersistent()) {
@@ -270,12 +281,12 @@ public record KafkaNode(
   }
 
   /**
-   * Returns whether Kafka advertises a controller listener on 0.0.0.0 as it is, and then rejects
-   * it: 3.9.0 alone does (KAFKA-18281).
+   * Returns whether this release fails to start if a controller listener binds to 0.0.0.0 and is
+   * advertised unchanged. Only Kafka 3.9.0 has this bug (KAFKA-18281).
    */
   public boolean rejectsWildcardController() {
     String tag = container().image().tag().orElse("");
-    // Bitnami has built no later release of this line.
+    // Bitnami never published a 3.9 release after 3.9.0.
     return tag.matches(
             image() == KafkaImage.CONFLUENT
                 ? "7\\.9\\.0(?![0-9]).*"
@@ -283,7 +294,7 @@ public record KafkaNode(
         || image() == KafkaImage.BITNAMI && tag.matches("3(\\.9)?(-.*)?");
   }
 
-  /** Returns whether a Service leads to its pod. */
+  /** Returns whether a Service selects this node's pod. */
   public boolean isSelectedBy(Service service) {
     return !service.selector().isEmpty()
         && K8sObject.maybeSameNamespace(service.object().namespace(), namespace())
@@ -300,12 +311,12 @@ public record KafkaNode(
     return Optional.empty();
   }
 
-  /** Returns the listener that a port of a Service leads to, if any. */
+  /** Returns the listener that a Service port targets, if any. */
   public Optional<NodeListener> listenerAt(Service.Port port) {
     return listenerAt(Ports.resolve(workload(), port.target()).orElse(0));
   }
 
-  /** Returns the SASL mechanisms that one of its listeners takes; empty where they are unknown. */
+  /** Returns the SASL mechanisms enabled on a listener, or empty if unknown. */
   public Optional<List<String>> mechanisms(NodeListener listener) {
     return declared
         .ofListener(listener.name(), "sasl.enabled.mechanisms")
@@ -314,8 +325,8 @@ public record KafkaNode(
   }
 
   /**
-   * Returns whether a listener is surely advertised without a host, so that Kafka takes the host
-   * name of the pod. Without {@code advertised.listeners}, it advertises what it binds.
+   * Returns whether a listener is definitely advertised with an empty host, so that Kafka uses the
+   * pod's host name. If {@code advertised.listeners} is unset, Kafka advertises {@code listeners}.
    */
   public boolean advertisesOwnName(NodeListener listener) {
     Optional<NodeOption> advertised = advertised();
@@ -327,7 +338,10 @@ public record KafkaNode(
         .contains("," + listener.name() + "://:");
   }
 
-  /** Returns the advertised host of a listener with its brackets and variables; empty if none. */
+  /**
+   * Returns a listener's advertised host as written, including brackets and variables, or an empty
+   * string if there is none.
+   */
   public String advertisedAsWritten(NodeListener listener) {
     Matcher entry = Pattern.compile(
             "(?i)(?:^|,)\\s*" + Pattern.quote(listener.name()) + "://([^,]*):")
@@ -335,7 +349,9 @@ public record KafkaNode(
     return entry.find() ? entry.group(1) : "";
   }
 
-  /** Returns where its listeners are advertised, or else where they are opened. */
+  /**
+   * Returns the location of {@code advertised.listeners}, or of {@code listeners} if that is unset.
+   */
   public Place advertisedPlace() {
     return advertised().isPresent() ? advertised().get().keyPlace() : declared.placeOfAbsent();
   }
@@ -345,25 +361,26 @@ public record KafkaNode(
     return advertised.isPresent() ? advertised : declared.withDefaults("listeners");
   }
 
-  /** Returns whether the other brokers connect to one of its listeners. */
+  /** Returns whether a listener is this broker's inter-broker listener. */
   public boolean isBetweenBrokers(NodeListener listener) {
     return isBroker() && !listener.isController() && declared.isBetweenBrokers(listener.name());
   }
 
-  /** Returns whether other nodes connect to one of its listeners: controllers, or brokers. */
+  /** Returns whether a listener carries inter-broker or controller traffic to this node. */
   public boolean isBetweenNodes(NodeListener listener) {
     return listener.isController() ? isController() : isBetweenBrokers(listener);
   }
 
   /**
-   * Returns whether other nodes may connect to a listener, as nothing says that it is for clients.
+   * Returns whether a listener may carry inter-broker or controller traffic. Returns true if the
+   * inter-broker listener is unknown.
    */
   public boolean mayBeBetweenNodes(NodeListener listener) {
     Optional<String> between = declared.interBrokerListener();
     return listener.isController() || between.isEmpty() || between.get().equals(listener.name());
   }
 
-  /** Returns the namespace as written; empty where none is. */
+  /** Returns the namespace in the manifest, or an empty string if unspecified. */
   public String namespace() {
     return workload().object().namespace();
   }

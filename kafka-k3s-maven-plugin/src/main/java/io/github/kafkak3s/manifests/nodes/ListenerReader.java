@@ -12,11 +12,11 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 
-/** Reads the listeners of a node from its options. */
+/** Parses the listeners of a Kafka node from its configuration. */
 public final class ListenerReader {
   private ListenerReader() {}
 
-  /** Returns the listeners; none where they are unknown or malformed. */
+  /** Returns the listeners, or an empty list if they are unknown or malformed. */
   static List<NodeListener> read(Options options) {
     List<ListenerAddress> bound = addresses(options, "listeners");
     Map<String, ListenerAddress> advertised = new LinkedHashMap<>();
@@ -32,7 +32,7 @@ public final class ListenerReader {
     List<NodeListener> listeners = new ArrayList<>();
     for (ListenerAddress address : bound) {
       boolean isController = controllers.contains(address.name());
-      // Kafka maps the controller's listener to PLAINTEXT while no map is written (KIP-631).
+      // If the protocol map is unset, Kafka maps controller listeners to PLAINTEXT (KIP-631).
       SecurityProtocol unmapped = isController && map.isEmpty() ? SecurityProtocol.PLAINTEXT : null;
       Optional<SecurityProtocol> protocol =
           Optional.ofNullable(protocols.getOrDefault(address.name(), unmapped));
@@ -51,7 +51,7 @@ public final class ListenerReader {
     return options.withDefaults(name).map(NodeOption::addresses).orElse(List.of());
   }
 
-  /** Returns the security protocols by the names of listeners, in upper case. */
+  /** Returns the security protocol of each listener, keyed by upper-case listener name. */
   public static Map<String, SecurityProtocol> protocols(Options options) {
     Map<String, SecurityProtocol> protocols = new HashMap<>();
     for (String pair : options.list("listener.security.protocol.map").orElse(List.of())) {

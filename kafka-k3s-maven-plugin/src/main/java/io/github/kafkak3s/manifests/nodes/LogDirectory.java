@@ -10,14 +10,14 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * A directory of {@code log.dirs} or {@code metadata.log.dir} and what it lies on.
+ * A directory from {@code log.dirs} or {@code metadata.log.dir}, and the storage behind it.
  *
- * @param fact the option that names it
- * @param mount the mount that it lies on, if any
- * @param kind what is below
- * @param volume the claim template, claim or volume, if any
- * @param hiddenBy the VOLUME of the image that lies between the mount and the directory, if any:
- *     the container runtime mounts an empty directory there, which goes with the container
+ * @param fact the config property that sets the directory
+ * @param mount the volume mount that contains the directory, if any
+ * @param kind the type of storage
+ * @param volume the volume claim template, PVC or volume, if any
+ * @param hiddenBy the image {@code VOLUME} between the mount and the directory, if any; the
+ * container runtime mounts an ephemeral directory there
  */
 public record LogDirectory(
     String path,
@@ -26,42 +26,44 @@ public record LogDirectory(
     Kind kind,
     Optional<YamlMap> volume,
     Optional<String> hiddenBy) {
-  /** What a directory lies on. */
+  /** The type of storage behind a log directory. */
   public enum Kind {
-    /** A claim template of the StatefulSet: a claim for each pod. */
+    /** A volume claim template of the StatefulSet, which gives each pod its own PVC. */
     CLAIM_TEMPLATE,
-    /** One claim by its name. */
+    /** A single PVC, referenced by name. */
     CLAIM,
-    /** An emptyDir: gone with the pod. */
+    /** An emptyDir or ephemeral volume, which is deleted with the pod. */
     EMPTY_DIR,
-    /** A directory of the host. */
+    /** A hostPath volume. */
     HOST_PATH,
     /** Any other volume. */
     OTHER,
-    /** No volume: gone with the container. */
+    /** The container's own file system, which is lost when the container restarts. */
     CONTAINER
   }
 
-  /** Returns the class of the claim, if one is written. */
+  /** Returns the PVC's {@code storageClassName}, if set. */
   public Optional<String> storageClass() {
     return volume
         .map(claim -> claim.textAt("spec", "storageClassName"))
         .filter(name -> !name.isEmpty());
   }
 
-  /** Returns whether it is on a claim or a claim template. */
+  /** Returns whether the directory is on a PVC or volume claim template. */
   public boolean isOnClaim() {
     return kind == Kind.CLAIM_TEMPLATE || kind == Kind.CLAIM;
   }
 
-  /** Returns whether it is on a claim that takes the default class, local-path on K3s. */
+  /**
+   * Returns whether the directory is on a PVC with the default storage class (local-path on K3s).
+   */
   public boolean isOfDefaultClass() {
     return isOnClaim()
         && storageClass().isEmpty()
         && volume.filter(claim -> claim.at("spec") != null).isPresent();
   }
 
-  /** Returns the PersistentVolumes among some objects that the claim of a pod may bind. */
+  /** Returns the PersistentVolumes in {@code objects} that the pod's PVC may bind to. */
   public List<PersistentVolume> boundVolumes(List<K8sObject> objects, String pod) {
     if (volume.isEmpty() || volume.get().at("spec") == null) {
       return List.of();
@@ -73,30 +75,32 @@ public record LogDirectory(
         .toList();
   }
 
-  /** Returns the size of the claim, if one is written. */
+  /** Returns the storage request of the PVC, if set. */
   public Optional<Quantity> size() {
     return volume.flatMap(
         claim -> Quantity.parse(claim.textAt("spec", "resources", "requests", "storage")));
   }
 
-  /** Returns whether the directory is where the volume is mounted, not one below. */
+  /** Returns whether the directory is the root of its volume. */
   public boolean isVolumeRoot() {
     return mount.isPresent()
         && mount.get().path().equals(path)
         && mount.get().subPath().isEmpty();
   }
 
-  /** Returns whether what is written there survives the pod. */
+  /** Returns whether data in the directory survives the deletion of the pod. */
   public boolean isPersistent() {
     return isOnLastingVolume() && hiddenBy.isEmpty();
   }
 
-  /** Returns whether it is below the mount of a volume that survives the pod. */
+  /** Returns whether the directory is under the mount of a volume that outlives the pod. */
   public boolean isOnLastingVolume() {
     return kind != Kind.EMPTY_DIR && kind != Kind.CONTAINER;
   }
 
-  /** Returns where the volume stands, or the mount, or the option. */
+  /**
+   * Returns the location of the volume, falling back to the mount and then to the config property.
+   */
   public Place volumePlace() {
     return volume
         .map(YamlMap::place)

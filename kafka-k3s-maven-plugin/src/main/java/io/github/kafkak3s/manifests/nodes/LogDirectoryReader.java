@@ -15,14 +15,14 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 
-/** Finds what the log directories of a node lie on. */
+/** Finds the log directories of a Kafka node and the volumes behind them. */
 record LogDirectoryReader(
     Workload workload, Container container, ManifestSet set, List<ContainerRun> runs) {
 
   /**
-   * Returns the directories of {@code log.dirs}, or {@code log.dir}, and the metadata's. Of an
-   * image that is not known, which does not say where they are, somewhere on the volume that
-   * outlives the pod; where it has none, there is none below them.
+   * Returns the directories from {@code log.dirs} or {@code log.dir}, and {@code metadata.log.dir}.
+   * If an unknown image configures none, the data is assumed to be on its persistent volume, or in
+   * the container if it has no such volume.
    */
   List<LogDirectory> read(Options options, boolean isOwnImage) {
     Map<String, LogDirectory> directories = new LinkedHashMap<>();
@@ -66,7 +66,10 @@ record LogDirectoryReader(
     }
   }
 
-  /** Returns whether a script makes a directory, or one above it, a link: its volume is unknown. */
+  /**
+   * Returns whether a script replaces the directory or an ancestor with a link, which makes its
+   * volume unknown.
+   */
   private boolean isLinked(String path) {
     return runs.stream()
         .flatMap(run -> run.commands().stream())
@@ -97,7 +100,9 @@ record LogDirectoryReader(
         path, fact, mount, kind, claim.isPresent() ? claim : volume, hiding(path, mount.get()));
   }
 
-  /** Returns the VOLUME of the image that contains a directory and is below its mount. */
+  /**
+   * Returns the image {@code VOLUME} that is below the mount and contains the directory, if any.
+   */
   private Optional<String> hiding(String path, Mount mount) {
     String above = mount.path().equals("/") ? "/" : mount.path() + "/";
     for (String volume : container.image().kafka().volumes()) {
@@ -108,7 +113,7 @@ record LogDirectoryReader(
     return Optional.empty();
   }
 
-  /** Returns the claim that a volume is made of, if the bundle holds it. */
+  /** Returns the PVC or ephemeral claim template behind a volume, if the bundle contains it. */
   private Optional<YamlMap> claim(YamlMap volume) {
     if (volume.at("ephemeral", "volumeClaimTemplate") instanceof YamlMap template) {
       return Optional.of(template);

@@ -4,15 +4,15 @@ import io.github.kafkak3s.core.kafka.ProviderReference;
 import java.util.ArrayList;
 import java.util.List;
 
-/** The files that an option of Kafka names. */
+/** Finds the files that a Kafka config property refers to. */
 public final class NamedFiles {
   private NamedFiles() {}
 
   /**
-   * Returns the files of an option: its value, where it is the place of a store, else those that
-   * Kafka's own config providers read for it.
+   * Returns the path of a keystore or truststore property, or else the files that Kafka's built-in
+   * config providers read for the property.
    *
-   * @param options all that are declared for the node
+   * @param options the node's declared configuration
    */
   public static List<String> of(Options options, NodeOption fact) {
     if (fact.name().endsWith("store.location")) {

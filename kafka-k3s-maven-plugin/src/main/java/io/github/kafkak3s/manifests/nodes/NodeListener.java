@@ -7,13 +7,13 @@ import io.github.kafkak3s.manifests.dns.HostForm;
 import java.util.Optional;
 
 /**
- * A listener of a node.
+ * A listener of a Kafka node.
  *
- * @param name its name in upper case
- * @param advertised the address that it is known by, if it is advertised
- * @param isController whether the quorum uses it ({@code controller.listener.names})
- * @param protocol its security protocol; empty where no map names it
- * @param clientCertificate whether it asks clients for a certificate
+ * @param name the listener name in upper case
+ * @param advertised the advertised address, if any
+ * @param isController whether the listener is in {@code controller.listener.names}
+ * @param protocol the security protocol, or empty if the protocol map has no entry
+ * @param clientCertificate whether the listener requests a client certificate
  */
 public record NodeListener(
     String name,
@@ -26,32 +26,34 @@ public record NodeListener(
     return ListenerOption.prefix(this.name) + name;
   }
 
-  /** Returns whether clients are told to connect to their own machine, as behind a port-forward. */
+  /**
+   * Returns whether the listener advertises a loopback address, as is needed for port forwarding.
+   */
   public boolean isAdvertisedAsLocalhost() {
     return advertised.isPresent() && HostForm.isLoopback(advertised.get().host());
   }
 
-  /** Returns whether clients authenticate by SASL. */
+  /** Returns whether the listener uses SASL authentication. */
   public boolean isSasl() {
     return protocol.isPresent() && protocol.get().isSasl();
   }
 
-  /** Returns whether it uses TLS. */
+  /** Returns whether the listener uses TLS. */
   public boolean isEncrypted() {
     return protocol.isPresent() && protocol.get().isEncrypted();
   }
 
-  /** Returns whether a client needs options to connect: for TLS, SASL or both. */
+  /** Returns whether the listener uses TLS, SASL or both. */
   public boolean isSecured() {
     return protocol.isPresent() && protocol.get().isSecured();
   }
 
-  /** Returns whether it has neither TLS nor SASL; false where the protocol is unknown. */
+  /** Returns whether the listener uses neither TLS nor SASL; false if the protocol is unknown. */
   public boolean isPlaintext() {
     return protocol.isPresent() && !isSecured();
   }
 
-  /** Returns whether it rejects clients without a certificate. */
+  /** Returns whether the listener requires a client certificate. */
   public boolean needsCertificate() {
     return clientCertificate == ClientCertificate.REQUIRED;
   }

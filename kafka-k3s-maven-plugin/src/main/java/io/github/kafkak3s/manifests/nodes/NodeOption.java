@@ -9,17 +9,17 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * One Kafka option of one node.
+ * A Kafka config property of one node.
  *
- * @param name the option's name, {@code min.insync.replicas}
- * @param text its value as Kafka reads it, or as its author meant it where a placeholder names a
- *     variable that the pod has, as far as the bundle tells
- * @param raw the text as written, placeholders kept
- * @param keyPlace where its name stands: the line of a file, the entry of {@code env}; for a
- *     default where the option would be written
- * @param valuePlace where its value stands: the variable's value where it comes from there
- * @param origin what it comes from
- * @param variable the variable that holds the value, if it comes from one
+ * @param name the property name, such as {@code min.insync.replicas}
+ * @param text the value, as far as it is known; in the declared configuration, placeholders for the
+ * pod's variables are resolved as the author intended
+ * @param raw the value as written, with placeholders
+ * @param keyPlace the location of the name: a line in a file or an {@code env} entry; for a
+ * default, the location where the property would be set
+ * @param valuePlace the location of the value, which may be the value of a variable
+ * @param origin the source of the value
+ * @param variable the environment variable that supplies the value, if any
  */
 public record NodeOption(
     String name,
@@ -30,7 +30,7 @@ public record NodeOption(
     OptionOrigin origin,
     Optional<Variable> variable) {
 
-  /** Returns an option with a default value. */
+  /** Creates a property that has a default value. */
   static NodeOption unwritten(String name, String value, Place place, OptionOrigin origin) {
     return new NodeOption(name, ShellText.of(value), value, place, place, origin, Optional.empty());
   }
@@ -39,14 +39,14 @@ public record NodeOption(
     return new NodeOption(name, other, raw, keyPlace, valuePlace, origin, variable);
   }
 
-  /** Returns its value; empty where only the running pod knows all of it. */
+  /** Returns the value, or empty if part of it is only known at run time. */
   public Optional<String> value() {
     return text.known();
   }
 
   /**
-   * Returns the listeners that it lists, the host left empty where it is not known; none where they
-   * are malformed, or not known.
+   * Parses the value as a list of listeners. Unknown hosts are left empty. Returns an empty list if
+   * the value is malformed or otherwise unknown.
    */
   public List<ListenerAddress> addresses() {
     String raw = text.raw();
@@ -63,18 +63,21 @@ public record NodeOption(
     return raw.indexOf('\0') < 0 ? ListenerAddress.parseAll(raw).orElse(List.of()) : List.of();
   }
 
-  /** Returns whether an image makes it of a variable, be that declared or set by a start script. */
+  /**
+   * Returns whether the image derives this property from an environment variable, whether declared
+   * in the pod or set by a start script.
+   */
   public boolean isOfVariable() {
     return variable.isPresent() && variable.get().place().equals(keyPlace);
   }
 
-  /** Returns whether it is written, and no default of the image or of Kafka. */
+  /** Returns whether the property is set explicitly, as opposed to an image or Kafka default. */
   public boolean isWritten() {
     return origin != OptionOrigin.IMAGE && origin != OptionOrigin.KAFKA;
   }
 
   /**
-   * Returns where the value is given: the variable's entry where it comes from one, else the key.
+   * Returns the location of the variable that supplies the value, or else the location of the key.
    */
   public Place givenAt() {
     return variable.isPresent() ? variable.get().place() : keyPlace;

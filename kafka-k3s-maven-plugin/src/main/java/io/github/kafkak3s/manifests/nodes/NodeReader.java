@@ -43,9 +43,9 @@ public final class NodeReader {
   private int pods;
 
   /**
-   * Begins.
+   * Creates a reader.
    *
-   * @param declared the release that kafka.yaml declares
+   * @param declared the Kafka release declared in kafka.yaml
    */
   public NodeReader(ManifestSet set, Optional<KafkaRelease> declared, OptionCatalogues catalogues) {
     this.set = set;
@@ -55,12 +55,14 @@ public final class NodeReader {
     this.namespace = new UnsetNamespace(set.texts().values());
   }
 
-  /** Returns what could not be followed so far. */
+  /** Returns the constructs that could not be analyzed so far. */
   public Set<Unresolved> unknowns() {
     return unknowns;
   }
 
-  /** Returns the nodes of a workload, in the order of its pods; none where it runs no Kafka. */
+  /**
+   * Returns the Kafka nodes of a workload in pod order, or an empty list if it does not run Kafka.
+   */
   public List<KafkaNode> read(Workload workload) {
     if (BATCH.contains(workload.object().kind())) {
       return List.of();
@@ -93,7 +95,10 @@ public final class NodeReader {
     return List.copyOf(nodes);
   }
 
-  /** Says once for a workload which options have values that only the running pod knows. */
+  /**
+   * Records one note per workload that lists the properties whose values are only known at run
+   * time.
+   */
   private void addValues(List<KafkaNode> nodes) {
     Map<String, Place> places = new LinkedHashMap<>();
     for (KafkaNode node : nodes) {
@@ -112,8 +117,8 @@ public final class NodeReader {
   }
 
   /**
-   * Secrets are not to be known, of listeners only the hosts are not, and other rules name what is
-   * absent.
+   * Returns whether an unknown value needs no note: it is a secret, only listener hosts are
+   * unknown, or another rule reports its missing source.
    */
   private static boolean isSaid(NodeOption fact, Options options) {
     String name = fact.name().replaceFirst("^listener\\.name\\.[^.]+\\.(?=ssl\\.)", "");
@@ -190,7 +195,10 @@ public final class NodeReader {
         started.runs());
   }
 
-  /** Gives an id that is the random end of the pod's name an example of it as its value. */
+  /**
+   * If {@code node.id} is derived from the random suffix of the pod name, substitutes an example
+   * value.
+   */
   private OptionsBuilder withRandomId(
       OptionsBuilder options, ResolvedPod started, OptionCatalogue catalogue) {
     if (!started.pod().workload().object().is("StatefulSet")
@@ -216,7 +224,7 @@ public final class NodeReader {
         : started.container().envPlace();
   }
 
-  /** Kafka takes 32 bits; what is longer is no id. */
+  /** Parses a node ID, which must be a non-negative 32-bit integer. */
   private static Optional<Integer> id(String text) {
     Optional<Long> id = Options.whole(text);
     return id.isPresent() && id.get() >= 0 && id.get() <= Integer.MAX_VALUE
@@ -236,7 +244,9 @@ public final class NodeReader {
     return List.copyOf(unread);
   }
 
-  /** Returns the mounted file that its author took for this node's, though nothing reads it. */
+  /**
+   * Returns the mounted properties file that appears to be meant for this node but is never read.
+   */
   private static Optional<ConfigFile> meantFile(ResolvedPod started, List<ConfigFile> unread) {
     return switch (started.start().by()) {
       case COMMAND -> Optional.empty();

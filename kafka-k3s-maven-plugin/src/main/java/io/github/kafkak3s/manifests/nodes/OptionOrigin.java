@@ -1,17 +1,17 @@
 package io.github.kafkak3s.manifests.nodes;
 
-/** Where the value of an option comes from. */
+/** The source of a Kafka config property's value. */
 public enum OptionOrigin {
-  /** A properties file out of a ConfigMap or Secret of the bundle. */
+  /** A properties file from a ConfigMap or Secret in the bundle. */
   FILE,
-  /** A variable that the image turns into an option. */
+  /** An environment variable that the image converts to a property. */
   ENVIRONMENT,
   /** {@code --override} on the command line. */
   ARGUMENT,
   /** A file that a start script writes. */
   SCRIPT,
-  /** What the image uses where nothing is written. */
+  /** A default of the container image. */
   IMAGE,
-  /** What Kafka uses where nothing is written. */
+  /** A default of Kafka. */
   KAFKA
 }

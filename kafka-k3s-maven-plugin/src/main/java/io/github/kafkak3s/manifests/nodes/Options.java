@@ -16,28 +16,26 @@ import java.util.Map;
 import java.util.Optional;
 
 /**
- * The Kafka options of one node in one view of it. Immutable.
+ * The declared or effective configuration of one Kafka node. Immutable.
  *
- * <p>{@link KafkaNode#declared} is what the author meant: it includes a mounted properties file
- * though nothing reads it. Most rules ask that, so that a mistake is found before it takes effect.
- * {@link KafkaNode#effective} is what Kafka will get: ask that for whether a node starts as it is.
+ * <p>{@link KafkaNode#declared} is the intended configuration. It includes a mounted properties
+ * file even if that file is never read. Most rules use it, so that mistakes are found before they
+ * take effect. {@link KafkaNode#effective} is the configuration that Kafka actually receives. Use
+ * it to decide whether a node can start.
+ * <ul>
+ * <li>Value with defaults applied: {@link #value}, {@link #number}, {@link #flag}, {@link #list}
+ * <li>Value with its location and origin: {@link #withDefaults}
+ * <li>Value for one listener: {@link #ofListener}
+ * <li>Explicit settings only: {@link #explicit}, {@link #firstExplicit}
+ * <li>Explicit settings and image defaults: {@link #withImageDefaults}, {@link #all}
+ * <li>Whether a property is definitely unset: {@link #lacks}
+ * <li>Location for reporting a missing property: {@link #placeOfAbsent}
+ * <li>Whether all sources could be read: {@link #complete}
+ * <li>Properties and types of the release: {@link #catalogue}
+ * </ul>
  *
- * <table>
- * <caption>What to ask</caption>
- * <tr><th>you want to know<th>ask
- * <tr><td>the value that counts, defaults applied<td>{@link #value}, {@link #number}, {@link #flag}, {@link #list}
- * <tr><td>the same with its place and origin, for a finding<td>{@link #withDefaults}
- * <tr><td>the same for one listener<td>{@link #ofListener}
- * <tr><td>what the author has written<td>{@link #explicit}, {@link #firstExplicit}
- * <tr><td>what the author or the image has written<td>{@link #withImageDefaults}, {@link #all}
- * <tr><td>whether the author has surely not written it<td>{@link #lacks}
- * <tr><td>where to report an option that is missing<td>{@link #placeOfAbsent}
- * <tr><td>whether a source could not be read<td>{@link #complete}
- * <tr><td>which options the release has, and their types<td>{@link #catalogue}
- * </table>
- *
- * <p>An empty answer may mean "unknown", and then a rule is silent. So
- * {@code explicit(name).isEmpty()} proves nothing; {@code lacks(name)} does.
+ * <p>An empty result may mean "unknown", in which case a rule must not report anything. Use {@code
+ * lacks(name)}, not {@code explicit(name).isEmpty()}, to prove that a property is unset.
  */
 public final class Options {
   private final Map<String, NodeOption> facts;
@@ -46,12 +44,12 @@ public final class Options {
   private final Place placeOfAbsent;
 
   /**
-   * Makes a view.
+   * Creates a configuration.
    *
-   * @param facts what is written or given by the image, in order
-   * @param catalogue the release's options
-   * @param complete whether every source could be read
-   * @param placeOfAbsent where an option would be written
+   * @param facts the explicit settings and image defaults, in order
+   * @param catalogue the config properties of the Kafka release
+   * @param complete whether every config source could be read
+   * @param placeOfAbsent the location for reporting a missing property
    */
   Options(
       Map<String, NodeOption> facts,
@@ -64,17 +62,23 @@ public final class Options {
     this.placeOfAbsent = placeOfAbsent;
   }
 
-  /** Returns whether every source could be read; where not, an option not listed may yet be set. */
+  /**
+   * Returns whether every config source could be read. If not, unlisted properties may still be
+   * set.
+   */
   public boolean complete() {
     return complete;
   }
 
-  /** Returns where an option that is not written would stand: the file's first option, or env. */
+  /**
+   * Returns the location for reporting a missing property: the file's first property, or {@code
+   * env}.
+   */
   public Place placeOfAbsent() {
     return placeOfAbsent;
   }
 
-  /** Returns where an option is written, or where it would stand. */
+  /** Returns the location where a property is set, or where it would be added. */
   public Place placeOf(String name) {
     return explicit(name).isPresent() ? facts.get(name).keyPlace() : placeOfAbsent;
   }
@@ -83,18 +87,18 @@ public final class Options {
     return catalogue;
   }
 
-  /** Returns all that is written or given by the image, in order; Kafka's defaults left out. */
+  /** Returns the explicit settings and image defaults in order, without Kafka's defaults. */
   public Collection<NodeOption> all() {
     return facts.values();
   }
 
-  /** Returns an option that is written, as against a default. */
+  /** Returns a property only if it is set explicitly. */
   public Optional<NodeOption> explicit(String name) {
     NodeOption fact = facts.get(name);
     return fact != null && fact.isWritten() ? Optional.of(fact) : Optional.empty();
   }
 
-  /** Returns the first of some options that is written. */
+  /** Returns the first of the given properties that is set explicitly. */
   public Optional<NodeOption> firstExplicit(List<String> names) {
     for (String name : names) {
       if (explicit(name).isPresent()) {
@@ -104,19 +108,21 @@ public final class Options {
     return Optional.empty();
   }
 
-  /** Returns an option that is written, or given by the image; Kafka's own default left out. */
+  /** Returns a property if it is set explicitly or by the image. Kafka's defaults are ignored. */
   public Optional<NodeOption> withImageDefaults(String name) {
     return Optional.ofNullable(facts.get(name));
   }
 
-  /** Returns whether an option is surely written nowhere; false where a source is unknown. */
+  /**
+   * Returns whether a property is definitely not set explicitly; false if any source is unknown.
+   */
   public boolean lacks(String name) {
     return complete && explicit(name).isEmpty();
   }
 
   /**
-   * Returns an option as written, by the image or by Kafka's default; empty where a source that may
-   * set it is unknown, or where Kafka has no default.
+   * Returns a property, falling back to the image default and then Kafka's default. Returns empty
+   * if an unreadable source may set it, or if there is no default.
    */
   public Optional<NodeOption> withDefaults(String name) {
     NodeOption fact = facts.get(name);
@@ -134,18 +140,15 @@ public final class Options {
   }
 
   /**
-   * Returns an option as a listener has it, defaults applied: its own, else that of the node; empty
-   * where it is unknown or there is none.
+   * Returns the listener-specific value of a property, or else the node-wide value or default.
+   * Returns empty if unknown or unset.
    */
   public Optional<NodeOption> ofListener(String listener, String name) {
     Optional<NodeOption> own = withImageDefaults(ListenerOption.prefix(listener) + name);
     return own.isPresent() ? own : withDefaults(name);
   }
 
-  /**
-   * Returns the name in upper case of the listener by which brokers connect to each other; empty
-   * where it is unknown.
-   */
+  /** Returns the upper-case name of the inter-broker listener, or empty if unknown. */
   public Optional<String> interBrokerListener() {
     String name = "inter.broker.listener.name";
     Optional<String> text =
@@ -155,31 +158,39 @@ public final class Options {
         : Optional.empty();
   }
 
-  /** Returns whether brokers connect to each other by a listener; false where that is unknown. */
+  /** Returns whether a listener is the inter-broker listener; false if unknown. */
   public boolean isBetweenBrokers(String listener) {
     return interBrokerListener().equals(Optional.of(listener));
   }
 
-  /** Returns an option's text, defaults applied; empty where it is unknown or there is none. */
+  /** Returns a property's value with defaults applied, or empty if unknown or unset. */
   public Optional<String> value(String name) {
     Optional<NodeOption> fact = withDefaults(name);
     return fact.isPresent() ? fact.get().value() : Optional.empty();
   }
 
-  /** Returns an option's whole number, defaults applied; empty where it is unknown or is none. */
+  /**
+   * Returns a property's integer value with defaults applied, or empty if unknown or not an
+   * integer.
+   */
   public Optional<Long> number(String name) {
     Optional<String> text = value(name);
     return text.isPresent() ? whole(text.get()) : Optional.empty();
   }
 
-  /** Returns the options whose values are known, and Kafka's defaults for all others. */
+  /**
+   * Returns a broker config with the known values, assuming Kafka's defaults for all other
+   * properties.
+   */
   public BrokerConfig assumed() {
     Map<String, String> known = new LinkedHashMap<>();
     facts.forEach((name, fact) -> fact.value().ifPresent(value -> known.put(name, value)));
     return new BrokerConfig(known, catalogue);
   }
 
-  /** Returns an option's truth, defaults applied; empty where it is unknown or is none. */
+  /**
+   * Returns a property's boolean value with defaults applied, or empty if unknown or not a boolean.
+   */
   public Optional<Boolean> flag(String name) {
     return switch (value(name).orElse("").trim().toLowerCase(Locale.ROOT)) {
       case "true" -> Optional.of(true);
@@ -188,13 +199,13 @@ public final class Options {
     };
   }
 
-  /** Returns an option's items, defaults applied, blanks cut off; empty where it is unknown. */
+  /** Returns a property's trimmed list items with defaults applied, or empty if unknown. */
   public Optional<List<String>> list(String name) {
     Optional<String> text = value(name);
     return text.isPresent() ? Optional.of(items(text.get())) : Optional.empty();
   }
 
-  /** Takes a list apart as Kafka does: by commas, blanks around each item cut off. */
+  /** Splits a comma-separated list and trims each item, as Kafka does. */
   static List<String> items(String text) {
     List<String> items = new ArrayList<>();
     for (String item : CommaList.split(text)) {

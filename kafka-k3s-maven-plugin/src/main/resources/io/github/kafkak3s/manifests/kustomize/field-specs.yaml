@@ -1,7 +1,8 @@
-# Which fields the transformers of Kustomize 5 change, in the form of a file that a kustomization
-# lists under configurations. Here a kind and a step of a path may be several, joined by |, and the
-# step POD stands for the steps to the spec of a pod. What is left out Kustomize does not change:
-# the Secret of a CSI volume, for example, keeps its name without prefix and hash.
+# The fields that the built-in transformers of Kustomize 5 change, in the format of the files listed
+# under `configurations` in a kustomization. This file extends the format in two ways: a kind or a
+# path segment may list alternatives separated by |, and the segment POD is short for the path to
+# the pod spec. Kustomize does not change unlisted fields. For example, the Secret name in a CSI
+# volume gets neither a prefix nor a hash.
 namePrefix: [{path: metadata/name}]
 nameSuffix: [{path: metadata/name}]
 
@@ -26,7 +27,7 @@ commonAnnotations:
 
 labels: [{path: metadata/labels, create: true}]
 
-# With includeTemplates or includeSelectors.
+# Applied if includeTemplates or includeSelectors is set.
 templateLabels:
 - {kind: DaemonSet|Deployment|ReplicaSet|ReplicationController, path: spec/template/metadata/labels, create: true}
 - {kind: StatefulSet, group: apps, path: spec/template/metadata/labels, create: true}
@@ -35,7 +36,7 @@ templateLabels:
 - {kind: CronJob, group: batch, path: spec/jobTemplate/metadata/labels, create: true}
 - {kind: CronJob, group: batch, path: spec/jobTemplate/spec/template/metadata/labels, create: true}
 
-# With includeSelectors.
+# Applied if includeSelectors is set.
 commonLabels:
 - {kind: ReplicationController|Service, version: v1, path: spec/selector, create: true}
 - {kind: DaemonSet|Deployment|ReplicaSet, path: spec/selector/matchLabels, create: true}
@@ -63,7 +64,7 @@ varReference:
 - {kind: Ingress, path: spec/rules/host}
 - {kind: Ingress, path: spec/tls/hosts|secretName}
 
-# The kind that is referred to, and the fields that hold its name.
+# Each entry lists a referenced kind and the fields that refer to it by name.
 nameReference:
 - kind: ConfigMap
   fieldSpecs:

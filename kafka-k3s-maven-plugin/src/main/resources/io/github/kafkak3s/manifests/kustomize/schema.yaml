@@ -1,6 +1,6 @@
-# The fields of a kustomization in Kustomize 5 (types.Kustomization). Their case does not matter.
-# A value is text, number, flag or any; "*" stands for every key of a map. A scalar is a text of
-# which KK1004 says if it needs quotes.
+# The fields of a kustomization in Kustomize 5 (types.Kustomization). Names are case-insensitive.
+# The types are text, number, flag, scalar and any; "*" matches every key of a map. A scalar is a
+# string whose quoting is checked separately by KK1004.
 kustomization:
   apiVersion: text
   kind: text
@@ -67,7 +67,7 @@ kustomization:
   helmChartInflationGenerator: [any]
   sortOptions: any
 
-# The documents in files under replacements, transformers and configurations.
+# The schemas of the files listed under replacements, transformers and configurations.
 replacement: *replacement
 transformer:
   kind: text
