@@ -11,18 +11,21 @@ import java.util.OptionalInt;
 /**
  * The number of evictions that a PodDisruptionBudget allows while all its pods are healthy.
  *
- * @param budget the budget
- * @param pods the number of pods of the bundle that it selects
+ * @param budget the PodDisruptionBudget
+ * @param pods the number of pods in the bundle that the budget selects
  * @param allowed the number of pods that may be unavailable
- * @param displayName its field and value, for messages
- * @param place the field
+ * @param displayName the budget's field and value, as shown in messages
+ * @param place the source location of that field
  */
 record AllowedDisruptions(
     DisruptionBudget budget, int pods, int allowed, String displayName, Place place) {
   private static final String MAX = "maxUnavailable";
   private static final String MIN = "minAvailable";
 
-  /** Returns those of a bundle's budgets, except those that are unreadable or select no pod. */
+  /**
+   * Returns the allowed disruptions of every PodDisruptionBudget in the bundle. Skips budgets that
+   * cannot be parsed or select no pod.
+   */
   static List<AllowedDisruptions> all(ManifestModel bundle) {
     List<AllowedDisruptions> all = new ArrayList<>();
     for (DisruptionBudget budget : bundle.budgets()) {
@@ -53,7 +56,10 @@ record AllowedDisruptions(
         budget.object().placeOf("spec", field)));
   }
 
-  /** Returns the help that allows a number of evictions: a budget has one of the two fields. */
+  /**
+   * Returns help text that recommends {@code maxUnavailable}. If the budget sets {@code
+   * minAvailable}, the text says to replace it, because the two fields are mutually exclusive.
+   */
   String help(int max) {
     return (displayName.startsWith(MIN) ? "replace " + MIN + " by " : "set ") + MAX + ": " + max;
   }

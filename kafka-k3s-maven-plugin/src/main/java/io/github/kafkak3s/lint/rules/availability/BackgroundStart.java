@@ -13,14 +13,15 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * A container whose last command is {@code kafka-server-start -daemon}, which returns immediately.
+ * Detects a container whose last command is {@code kafka-server-start -daemon}. That command
+ * returns immediately, so the container exits.
  */
 final class BackgroundStart {
   private static final String DAEMON = "-daemon";
 
   private BackgroundStart() {}
 
-  /** Returns the place of that command. */
+  /** Returns the source location of the {@code -daemon} call, or empty if there is no such call. */
   static Optional<Place> of(KafkaNode node) {
     for (ContainerRun container : node.runs()) {
       for (int i = 0; !container.isInit() && i < container.runs().size(); i++) {
@@ -44,7 +45,7 @@ final class BackgroundStart {
         : Optional.empty();
   }
 
-  /** Returns whether a call of Kafka's start script has {@code -daemon}. */
+  /** Returns whether a call to Kafka's start script has the {@code -daemon} flag. */
   static boolean is(Command command) {
     return command.arguments().contains(ShellText.of(DAEMON));
   }

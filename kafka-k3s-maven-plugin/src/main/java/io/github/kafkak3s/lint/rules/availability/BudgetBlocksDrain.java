@@ -5,7 +5,10 @@ import io.github.kafkak3s.lint.Reporter;
 import io.github.kafkak3s.manifests.ManifestModel;
 import io.github.kafkak3s.manifests.objects.DisruptionBudget;
 
-/** KK7013: a budget that allows no eviction blocks kubectl drain. */
+/**
+ * KK7013: reports a PodDisruptionBudget that allows no eviction and so blocks {@code kubectl
+ * drain}.
+ */
 public final class BudgetBlocksDrain implements LintRule {
   @Override
   public void check(ManifestModel bundle, Reporter reporter) {

@@ -12,13 +12,16 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 
-/** KK7012: a budget that allows more evictions than the quorum or the topics tolerate. */
+/**
+ * KK7012: reports a PodDisruptionBudget that allows more evictions than the quorum or the topics
+ * tolerate.
+ */
 public final class BudgetBreaksQuorum implements LintRule {
   @Override
   public void check(ManifestModel bundle, Reporter reporter) {
     List<AllowedDisruptions> disruptions = AllowedDisruptions.all(bundle);
     for (KafkaCluster cluster : bundle.clusters()) {
-      // One finding for each budget: the quorum before the topics.
+      // Report each budget only once. The quorum is checked before the topics.
       Set<AllowedDisruptions> reported = new HashSet<>();
       for (FaultTolerance tolerance : FaultTolerance.of(cluster)) {
         check(tolerance, disruptions, reported, reporter);
@@ -26,7 +29,10 @@ public final class BudgetBreaksQuorum implements LintRule {
     }
   }
 
-  /** Budgets are independent: the evictions that they allow can happen at the same time. */
+  /**
+   * Adds up the evictions that all budgets allow and reports the budget that exceeds the fault
+   * tolerance. Budgets are independent, so their evictions can happen at the same time.
+   */
   private static void check(
       FaultTolerance tolerance,
       List<AllowedDisruptions> disruptions,

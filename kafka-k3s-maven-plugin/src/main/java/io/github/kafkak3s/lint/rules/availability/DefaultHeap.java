@@ -13,14 +13,14 @@ import io.github.kafkak3s.manifests.start.Variable;
 import java.util.Optional;
 import java.util.OptionalLong;
 
-/** KK7010: the heap must fit into the memory limit and leave memory for the page cache. */
+/** KK7010: checks that the heap fits into the memory limit and leaves memory for the page cache. */
 public final class DefaultHeap implements TemplateRule {
   private static final String HEAP = "KAFKA_HEAP_OPTS";
 
-  /** The default of Kafka's start scripts and of the images. */
+  /** The default heap size of Kafka's start scripts and of the Kafka images. */
   private static final long DEFAULT_MEBIBYTES = 1024;
 
-  /** HotSpot rejects less: "Too small maximum heap". */
+  /** HotSpot rejects a smaller heap with "Too small maximum heap". */
   private static final int MIN_HEAP_MEBIBYTES = 2;
 
   private static final String REJECTED =
@@ -44,12 +44,15 @@ public final class DefaultHeap implements TemplateRule {
         written(node, heap.get(), heap.get().value().get(), advised, reporter);
       }
     } else if (node.image().isKnown() && node.environment().lacks(HEAP)) {
-      // A custom image may set it.
+      // Only known images are checked, because a custom image may set the variable itself.
       absent(node, advised, reporter);
     }
   }
 
-  /** Kubernetes accepts a memory limit of {@code 512m}, which is a byte. */
+  /**
+   * Reports a memory limit below 1 MiB. Kubernetes accepts {@code 512m}, but the suffix means
+   * thousandths, so the limit is rounded up to one byte.
+   */
   private static void thousandths(KafkaNode node, Reporter reporter) {
     YamlNode limit = node.container().node().at("resources", "limits", "memory");
     String text = ((YamlScalar) limit).text();
@@ -117,7 +120,8 @@ public final class DefaultHeap implements TemplateRule {
   }
 
   /**
-   * Kafka starts where its first objects fit: the kernel kills it later, once the heap is in use.
+   * Adds the OOMKilled consequence to a finding. If Kafka's startup allocations fit into the limit,
+   * the kernel kills it only later, as the heap fills up.
    */
   private static void killed(Reporter.FindingBuilder report, long limit, RecommendedHeap advised) {
     if (advised.isKilledAtStart(limit)) {
@@ -146,7 +150,7 @@ public final class DefaultHeap implements TemplateRule {
     }
   }
 
-  /** Returns whether a heap is large enough to start with, and reports it otherwise. */
+  /** Returns whether the heap is large enough for Kafka to start. Reports an error if it is not. */
   private static boolean mayStart(
       KafkaNode node, Variable heap, long size, RecommendedHeap advised, Reporter reporter) {
     if (size < MIN_HEAP_MEBIBYTES) {

@@ -10,7 +10,10 @@ import io.github.kafkak3s.manifests.nodes.LogDirectory;
 import io.github.kafkak3s.manifests.objects.Workload;
 import java.util.Optional;
 
-/** KK7018: an evicted pod with a node-local volume cannot run on another node. */
+/**
+ * KK7018: reports pods that are evicted from an unreachable node although their node-local volume
+ * prevents them from running anywhere else.
+ */
 public final class EvictionOfPinnedPod implements TemplateRule {
   private static final String TAINT = "node.kubernetes.io/unreachable";
   private static final String SECONDS = "tolerationSeconds";
@@ -55,7 +58,7 @@ public final class EvictionOfPinnedPod implements TemplateRule {
                     + "tolerationSeconds");
   }
 
-  /** Returns the toleration of the pod template for unreachable nodes. */
+  /** Returns the pod template's toleration for the unreachable-node taint. */
   private static Optional<YamlMap> toleration(Workload workload) {
     for (YamlNode each : workload.podSpec().itemsAt("tolerations")) {
       String effect = each.textAt("effect");

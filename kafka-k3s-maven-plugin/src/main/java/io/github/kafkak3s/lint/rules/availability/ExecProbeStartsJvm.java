@@ -11,13 +11,19 @@ import io.github.kafkak3s.manifests.objects.Probe;
 import java.util.Optional;
 import java.util.Set;
 
-/** KK7019: each call of one of Kafka's tools starts a JVM, which needs seconds of CPU time. */
+/**
+ * KK7019: reports exec probes that run a Kafka tool. Each run starts a JVM, which takes seconds of
+ * CPU time.
+ */
 public final class ExecProbeStartsJvm implements TemplateRule {
-  /** Java programs other than Kafka's tools. */
+  /** Commands that start a JVM, in addition to the Kafka tools. */
   private static final Set<String> JAVA_PROGRAMS =
       Set.of("cub", "java", "zookeeper-shell", "zookeeper-shell.sh");
 
-  /** Programs that look for a process or a file by its name, and do not start it. */
+  /**
+   * Matches programs such as {@code pgrep} that search for a process or file by name without
+   * running it.
+   */
   private static final String ONLY_LOOKS = "(?:/usr)?(?:/bin/)?(?:[ep]?grep|pidof|ps|test|which)";
 
   @Override
@@ -25,13 +31,13 @@ public final class ExecProbeStartsJvm implements TemplateRule {
     for (Probe probe : Probe.all(node.container())) {
       if (!node.image().hasJava()
           || probe.field().equals("readinessProbe") && InSyncProbe.decides(node)) {
-        continue; // Its tool runs until the replicas are in sync.
+        continue; // This probe runs the tool only until the replicas are in sync.
       }
       for (YamlScalar word : probe.command()) {
         if (word.text().matches(ONLY_LOOKS)) {
           break;
         }
-        // The word may be the path of a script of the bundle.
+        // The argument may be the path of a script in the bundle.
         Optional<String> tool =
             tool(word.text() + " " + String.join("\n", RequestedAddress.script(node, word.text())));
         if (tool.isPresent()) {
@@ -59,7 +65,7 @@ public final class ExecProbeStartsJvm implements TemplateRule {
     int timeout = probe.number("timeoutSeconds");
     boolean isTooShort = timeout <= 1;
     if (!isTooShort && probe.field().equals("startupProbe")) {
-      return; // It runs only until the pod has started.
+      return; // A startup probe runs only until the pod has started.
     }
     Reporter.FindingBuilder report = reporter
         .at(

@@ -9,15 +9,19 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * The number of controllers or brokers that may be down at once. Other rules report clusters that
- * tolerate none (KK2106, KK3501, KK3503).
+ * The number of controllers or brokers that may be down at once. Clusters that tolerate no failure
+ * are reported by KK2106, KK3501 and KK3503.
  *
- * @param nodes the controllers, or the brokers
- * @param max the largest number that may be down, at least 1
- * @param why what fails with one more, for messages: {@code the quorum of 3 controllers}
+ * @param nodes the controllers or the brokers
+ * @param max the largest number of nodes that may be down, at least 1
+ * @param why the function that fails if more nodes are down, as shown in messages, such as {@code
+ * the quorum of 3 controllers}
  */
 record FaultTolerance(List<KafkaNode> nodes, int max, String why) {
-  /** Returns the known limits of a cluster's quorum and topics. */
+  /**
+   * Returns the fault tolerances of a cluster's quorum and topics, as far as they can be
+   * determined.
+   */
   static List<FaultTolerance> of(KafkaCluster cluster) {
     List<FaultTolerance> known = new ArrayList<>();
 

@@ -3,7 +3,7 @@ package io.github.kafkak3s.lint.rules.availability;
 import io.github.kafkak3s.core.diagnostics.Digits;
 import java.util.OptionalLong;
 
-/** The heap size in JVM options, as HotSpot reads them. */
+/** Parses the heap size from JVM options the way HotSpot does. */
 final class HeapSize {
   private static final String[] SIZES = {"-Xmx", "-XX:MaxHeapSize="};
   private static final String[] FIRST_SIZES = {"-Xms", "-XX:InitialHeapSize="};
@@ -32,12 +32,15 @@ final class HeapSize {
     return share;
   }
 
-  /** Returns the maximum size in whole MiB; the last option applies. */
+  /**
+   * Returns the explicit maximum heap size in whole MiB. If it is set more than once, the last
+   * option wins.
+   */
   static OptionalLong written(String options) {
     return written(options, SIZES);
   }
 
-  /** Returns the initial size in whole MiB. */
+  /** Returns the initial heap size in whole MiB. */
   static OptionalLong first(String options) {
     return written(options, FIRST_SIZES);
   }
@@ -54,7 +57,7 @@ final class HeapSize {
     return size;
   }
 
-  /** Reads a number of bytes, or one with a unit of {@code kmgt}. */
+  /** Parses a size in bytes, with an optional k, m, g or t suffix, and converts it to MiB. */
   private static OptionalLong size(String text) {
     int last = text.length() - 1;
     int unit = last < 0 ? -1 : "kmgt".indexOf(Character.toLowerCase(text.charAt(last)));
@@ -67,7 +70,7 @@ final class HeapSize {
     return OptionalLong.of(shift < 0 ? number >> -shift : number << shift);
   }
 
-  /** Reads a percentage, which may be a fraction. */
+  /** Parses a percentage, ignoring any decimal places, and applies it to the memory limit. */
   private static OptionalLong share(String text, long memory) {
     int point = text.indexOf('.');
     String whole = point < 0 ? text : text.substring(0, point);

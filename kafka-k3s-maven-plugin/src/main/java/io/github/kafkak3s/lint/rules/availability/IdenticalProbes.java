@@ -7,7 +7,10 @@ import io.github.kafkak3s.manifests.objects.Container;
 import io.github.kafkak3s.manifests.objects.Probe;
 import java.util.Optional;
 
-/** KK7002: the liveness probe must fail later than the readiness probe. */
+/**
+ * KK7002: reports identical liveness and readiness probes. The liveness probe should fail later
+ * than the readiness probe.
+ */
 public final class IdenticalProbes implements TemplateRule {
   @Override
   public void check(KafkaNode node, Reporter reporter) {

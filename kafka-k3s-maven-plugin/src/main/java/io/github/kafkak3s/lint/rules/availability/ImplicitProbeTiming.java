@@ -5,7 +5,7 @@ import io.github.kafkak3s.lint.TemplateRule;
 import io.github.kafkak3s.manifests.nodes.KafkaNode;
 import io.github.kafkak3s.manifests.objects.Probe;
 
-/** KK7011: probes that depend on the defaults of Kubernetes. */
+/** KK7011: reports probes that rely on the default timing values of Kubernetes. */
 public final class ImplicitProbeTiming implements TemplateRule {
   @Override
   public void check(KafkaNode node, Reporter reporter) {

@@ -6,7 +6,7 @@ import io.github.kafkak3s.lint.WorkloadRule;
 import io.github.kafkak3s.manifests.objects.K8sObject;
 import io.github.kafkak3s.manifests.objects.Workload;
 
-/** KK7008: a missing or manual update strategy. */
+/** KK7008: reports a StatefulSet whose update strategy is missing or {@code OnDelete}. */
 public final class ImplicitUpdateStrategy implements WorkloadRule {
   @Override
   public void check(Workload workload, Reporter reporter) {

@@ -16,22 +16,25 @@ import java.util.Optional;
 import java.util.regex.Pattern;
 
 /**
- * An init container that waits forever for a port of its own pods.
+ * An init container that waits forever for a port that only its own workload can open.
  *
- * @param container the container's name
- * @param address the address, {@code kafka:9092}
- * @param place the command
+ * @param container the name of the init container
+ * @param address the address it waits for, such as {@code kafka:9092}
+ * @param place the source location of the waiting command
  */
 record InitDeadlock(String container, String address, Place place) {
   private static final Pattern PROGRAM = Pattern.compile("nc|ncat|netcat");
   private static final Pattern LOOP =
       Pattern.compile("\\b(?:until|while\\s+!)\\s+(?:nc|ncat|netcat)\\s");
 
-  /** Commands with which the loop or the script may end, or run in the background. */
+  /** Matches shell constructs that may end the loop or the script, or run it in the background. */
   private static final Pattern MAY_END = Pattern.compile(
       "\\b(?:exit|break|return|timeout|kill|trap|test)\\b|\\[|\\(\\(|\\|\\||&&|(?<![>&])&(?![>&])");
 
-  /** Returns the first wait if every pod of a workload has one, so that no pod opens the port. */
+  /**
+   * Returns the first deadlocked wait if every pod of the workload waits, so that no pod ever opens
+   * the port.
+   */
   static Optional<InitDeadlock> of(ManifestModel bundle, Workload workload) {
     for (Container container : workload.initContainers()) {
       if (container.node().textAt("restartPolicy").equals("Always")) {
@@ -68,7 +71,10 @@ record InitDeadlock(String container, String address, Place place) {
     return Optional.empty();
   }
 
-  /** Returns the address of a call that is on every path through the script. */
+  /**
+   * Returns the address that an {@code nc} command tests, if the command runs on every path through
+   * the script.
+   */
   private static Optional<String> address(Command command) {
     List<ShellText> arguments = command.arguments();
     int last = arguments.size() - 1;
@@ -85,7 +91,7 @@ record InitDeadlock(String container, String address, Place place) {
         : Optional.of(host + ":" + port);
   }
 
-  /** Returns whether a name resolves only to pods of the node's workload. */
+  /** Returns whether a host name resolves only to pods of the Kafka node's own workload. */
   private static boolean isOwn(ManifestModel bundle, KafkaNode node, String name) {
     ResolvedHost host = bundle.dns().resolve(name, node.workload());
     return host.kind() == ResolvedHost.Kind.LOOPBACK

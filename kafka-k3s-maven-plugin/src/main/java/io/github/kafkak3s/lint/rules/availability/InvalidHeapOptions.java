@@ -6,11 +6,14 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /**
- * Heap options that every JVM rejects. Kafka's scripts put them on the command line unchanged:
- * quotes are kept, and a word without a hyphen is read as the main class.
+ * Detects heap options that every JVM rejects. Kafka's scripts pass them to the JVM unchanged, so
+ * quotes are kept and an argument without a leading hyphen is read as the main class.
  */
 final class InvalidHeapOptions {
-  /** A value with a brace is left to Flux, Helm or envsubst. */
+  /**
+   * Matches a size option. Values that contain a brace are skipped, because Flux, Helm or envsubst
+   * may substitute them.
+   */
   private static final Pattern SIZE = Pattern.compile(
       "-(?:Xm[sxn]|Xss|XX:(?:\\w*(?:Heap|HeapRegion|Metaspace|DirectMemory|CodeCache|New|Stack)Size|MaxRAM)=)([^{]*)");
 
@@ -19,7 +22,7 @@ final class InvalidHeapOptions {
 
   private InvalidHeapOptions() {}
 
-  /** Returns the first size or percentage that Java cannot read, for a message. */
+  /** Returns an error message for the first size or percentage that Java cannot parse. */
   static Optional<String> malformed(String options) {
     for (String word : options.strip().split("\\s+")) {
       Matcher size = SIZE.matcher(word);
@@ -33,14 +36,14 @@ final class InvalidHeapOptions {
     return Optional.empty();
   }
 
-  /** Returns the fault, for a message. */
+  /** Returns an error message if the JVM would reject the options. */
   static Optional<String> of(String options) {
     String before = "";
     for (String word : options.strip().split("\\s+")) {
       if (malformed(word).isPresent()) {
         return malformed(word);
       }
-      // --add-opens and -cp have a separate value.
+      // Options such as --add-opens and -cp take their value as a separate argument.
       boolean isOfOption = before.startsWith("--") || before.equals("-cp") || before.equals("-p");
       if (!word.isEmpty() && "-@".indexOf(word.charAt(0)) < 0 && !isOfOption) {
         return Optional.of(word + " does not begin with a hyphen");

@@ -10,21 +10,26 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 
-/** KK7001: a startup or liveness probe that kills a broker before it has started. */
+/** KK7001: reports a startup or liveness probe that kills a broker before it has started. */
 public final class LivenessKillsStart implements TemplateRule {
-  /** Seconds for a start after a crash on a small node, if the disk's size is unknown. */
+  /**
+   * The seconds to allow for a restart after a crash on a small node, if the disk size is unknown.
+   */
   private static final long MIN_SECONDS = 300;
 
-  /** Seconds that any startup probe should allow: half a core starts the JVM and reads the logs. */
+  /**
+   * The minimum seconds that any startup probe should allow, enough to start the JVM and read the
+   * logs on half a core.
+   */
   private static final long MIN_STARTUP_SECONDS = 60;
 
-  /** The sequential read rate of a simple disk. */
+  /** The assumed sequential read rate of a low-end disk. */
   private static final double BYTES_PER_SECOND = 100e6;
 
-  /** Seconds that a startup probe is advised to allow at least: 60 periods of 10 s. */
+  /** The minimum startup time that the help text recommends: 60 probes, 10 s apart. */
   private static final long ADVISED_SECONDS = 590;
 
-  /** A command that only looks for a process. */
+  /** Matches a command that only checks whether a process exists. */
   private static final String FINDS_PROCESS =
       "(?:\\S*sh -\\w*c )?(?:\\S*/)?(?:pgrep|pidof|ps) [^;&`$\\n]*+(?:&1)?\\s*";
 
@@ -63,7 +68,10 @@ public final class LivenessKillsStart implements TemplateRule {
     }
   }
 
-  /** After a crash, a broker reads its unflushed records, at most the active segments. */
+  /**
+   * Reports a probe that allows too little time for log recovery. After a crash, a broker rereads
+   * its unflushed records, which are at most the active segments.
+   */
   private static void recovery(
       KafkaNode node, Probe probe, long budget, String help, Reporter reporter) {
     boolean isLiveness = probe.field().equals("livenessProbe");
@@ -88,14 +96,17 @@ public final class LivenessKillsStart implements TemplateRule {
         .help(help);
   }
 
-  /** The kubelet restarts the container alone, which finds an emptyDir again. */
+  /**
+   * Returns whether the log survives a container restart. An emptyDir counts, because the kubelet
+   * restarts only the container and keeps the pod's volumes.
+   */
   private static boolean hasLog(KafkaNode node) {
     return node.keepsLog()
         || node.logDirectories().stream()
             .anyMatch(each -> each.kind() == LogDirectory.Kind.EMPTY_DIR);
   }
 
-  /** Returns how to allow a start some seconds, whichever fault was found. */
+  /** Returns help text with the probe settings that allow at least the given startup time. */
   private static String help(Probe probe, long seconds) {
     boolean isStartup = probe.field().equals("startupProbe");
     long period = isStartup ? Math.max(1, probe.number("periodSeconds")) : 10;
@@ -107,8 +118,8 @@ public final class LivenessKillsStart implements TemplateRule {
   }
 
   /**
-   * Returns the seconds to read the active segments of all partitions that fit on a disk; 0 if
-   * partitions have no size limit.
+   * Returns the seconds needed to read the active segments of as many partitions as fit on the
+   * disk, or 0 if partitions have no size limit.
    */
   private static long secondsToRead(KafkaNode node) {
     long retention = node.declared().number("log.retention.bytes").orElse(-1L);
@@ -124,7 +135,11 @@ public final class LivenessKillsStart implements TemplateRule {
     return longest;
   }
 
-  /** Kafka starts its controller before its broker ({@code KafkaRaftServer.startup}). */
+  /**
+   * Returns whether a probe succeeds before the broker is up, because it checks only the process or
+   * the controller port. Kafka starts its controller before its broker ({@code
+   * KafkaRaftServer.startup}).
+   */
   private static boolean passesEarly(KafkaNode node, Probe probe) {
     return asked(node, probe).isEmpty()
         ? RequestedAddress.decidingCommand(node, probe).matches(FINDS_PROCESS)

@@ -12,9 +12,12 @@ import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Set;
 
-/** KK7005: without a PodDisruptionBudget, drains can evict any number of pods at once. */
+/**
+ * KK7005: reports workloads without a PodDisruptionBudget, whose pods can all be evicted at once by
+ * node drains.
+ */
 public final class NoDisruptionBudget implements ClusterRule {
-  /** A limit against hostile input; two pods of each template are compared. */
+  /** Limits the pairwise comparison on very large input. Two pods of each template are compared. */
   private static final int MAX_PODS = 100;
 
   @Override
@@ -50,7 +53,7 @@ public final class NoDisruptionBudget implements ClusterRule {
     }
   }
 
-  /** Returns what stops when most pods of some workloads are evicted. */
+  /** Describes the outage that results if most pods of the given workloads are evicted. */
   private static String loss(KafkaCluster cluster, List<Workload> evicted) {
     boolean votes = runs(cluster.controllers(), evicted);
     if (votes && runs(cluster.brokers(), evicted)) {
@@ -61,13 +64,14 @@ public final class NoDisruptionBudget implements ClusterRule {
         : "partitions go offline, and acks=all fails";
   }
 
-  /** Returns whether some workloads run nodes of a role that has several. */
+  /** Returns whether a role has several Kafka nodes and the given workloads run any of them. */
   private static boolean runs(List<KafkaNode> role, List<Workload> workloads) {
     return role.size() > 1 && role.stream().map(KafkaNode::workload).anyMatch(workloads::contains);
   }
 
   /**
-   * Returns whether no two pods of some workloads can be on one node, so that a drain evicts one.
+   * Returns whether every pod of the given workloads must run on a separate Kubernetes node, so
+   * that a drain evicts at most one pod.
    */
   private static boolean areApart(KafkaCluster cluster, List<Workload> workloads) {
     List<KafkaNode> pods = cluster.nodes().stream()
@@ -85,7 +89,7 @@ public final class NoDisruptionBudget implements ClusterRule {
     return true;
   }
 
-  /** Returns the workloads of each role that has several pods. */
+  /** Returns the workloads of every role that runs in more than one pod. */
   private static Set<Workload> replicatedWorkloads(KafkaCluster cluster) {
     Set<Workload> workloads = new LinkedHashSet<>();
     for (List<KafkaNode> nodes :

@@ -15,7 +15,10 @@ import io.github.kafkak3s.manifests.start.ContainerScript;
 import java.util.List;
 import java.util.Optional;
 
-/** KK7022: only the first process of a container gets SIGTERM. */
+/**
+ * KK7022: reports a start script that runs Kafka without {@code exec}. Only the first process of a
+ * container receives SIGTERM.
+ */
 public final class NoExec implements TemplateRule {
   @Override
   public void check(KafkaNode node, Reporter reporter) {
@@ -59,9 +62,9 @@ public final class NoExec implements TemplateRule {
   }
 
   /**
-   * Returns whether the shell that gets a script by {@code -c} may exec its last command by itself.
-   * Measured with bash 5.2, BusyBox 1.35 and dash 0.5.12: bash does, BusyBox only where no line
-   * follows, not even an empty one, and dash never.
+   * Returns whether a shell started with {@code -c} may implicitly exec the last command of its
+   * script. As measured, bash 5.2 does, BusyBox 1.35 does only if no further line follows (not even
+   * an empty line), and dash 0.5.12 never does.
    */
   private static boolean replacesItself(Container container, LocatedText script) {
     List<YamlScalar> words = container.commandLine();
@@ -84,7 +87,7 @@ public final class NoExec implements TemplateRule {
     };
   }
 
-  /** Returns whether a command is the last one of a script. */
+  /** Returns whether a command is the last command of a script. */
   static boolean isLast(LocatedText script, Command command) {
     List<String> lines =
         script.text().lines().stream().map(line -> line.shown("").strip()).toList();

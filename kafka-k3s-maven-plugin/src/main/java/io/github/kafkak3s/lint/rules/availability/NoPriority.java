@@ -4,7 +4,7 @@ import io.github.kafkak3s.lint.Reporter;
 import io.github.kafkak3s.lint.WorkloadRule;
 import io.github.kafkak3s.manifests.objects.Workload;
 
-/** KK7007: pods without a priority are evicted and preempted first. */
+/** KK7007: reports pods without a priority class, which are evicted and preempted first. */
 public final class NoPriority implements WorkloadRule {
   @Override
   public void check(Workload workload, Reporter reporter) {

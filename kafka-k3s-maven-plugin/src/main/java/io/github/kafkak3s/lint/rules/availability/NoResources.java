@@ -12,13 +12,16 @@ import io.github.kafkak3s.manifests.objects.Workload;
 import java.util.ArrayList;
 import java.util.List;
 
-/** KK7009: a container that requests no memory is killed first; a limit is its request too. */
+/**
+ * KK7009: reports containers without a memory limit. A container that has no memory request either
+ * is killed first; a limit also serves as the default request.
+ */
 public final class NoResources implements TemplateRule {
   @Override
   public void check(KafkaNode node, Reporter reporter) {
     Workload workload = node.workload();
 
-    // Init containers have ended when Kafka runs.
+    // Init containers are skipped, because they have exited by the time Kafka runs.
     List<String> unlimited = new ArrayList<>();
     for (Container container : workload.containers()) {
       if (!has(container.node(), "limits")) {
@@ -53,7 +56,10 @@ public final class NoResources implements TemplateRule {
     return !holder.textAt("resources", kind, "memory").isEmpty();
   }
 
-  /** Returns whether a LimitRange gives containers a limit: its default, or else its max. */
+  /**
+   * Returns whether a LimitRange gives containers a default memory limit, through its {@code
+   * default} or {@code max} field.
+   */
   private static boolean hasDefaults(Workload workload, ManifestModel bundle) {
     return bundle.set().ofKind("LimitRange").stream()
         .filter(range ->

@@ -18,7 +18,10 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.Collectors;
 
-/** KK7006: required anti-affinity needs more nodes than pods to survive the loss of a node. */
+/**
+ * KK7006: reports required anti-affinity that leaves no spare node. Rescheduling a pod after a node
+ * failure needs more nodes than pods.
+ */
 public final class NoSpareNode implements LintRule {
   private static final String REQUIRED = "requiredDuringSchedulingIgnoredDuringExecution";
 
@@ -32,7 +35,7 @@ public final class NoSpareNode implements LintRule {
       }
     }
     for (List<KafkaNode> group : groups) {
-      // A single workload with too few nodes is the more exact finding.
+      // If one workload alone has too few nodes, report only that workload.
       List<KafkaNode> tooMany = group.stream()
           .map(List::of)
           .filter(alone -> pods(alone) > countNodes(alone, nodes))
@@ -42,7 +45,10 @@ public final class NoSpareNode implements LintRule {
     }
   }
 
-  /** Adds a node to the first group whose members are all separated from it, or to a new group. */
+  /**
+   * Adds a Kafka node to the first group in which anti-affinity separates it from every member, or
+   * else starts a new group.
+   */
   private static void join(KafkaNode node, List<List<KafkaNode>> groups) {
     for (List<KafkaNode> group : groups) {
       if (group.stream().allMatch(other -> areSeparated(node, other))) {
@@ -88,7 +94,7 @@ public final class NoSpareNode implements LintRule {
     return group.stream().mapToInt(node -> node.workload().replicas()).sum();
   }
 
-  /** Counts the nodes on which pods of at least one workload can be scheduled. */
+  /** Counts the Kubernetes nodes that can run pods of at least one workload in the group. */
   private static long countNodes(List<KafkaNode> group, List<KubernetesNode> all) {
     return all.stream()
         .filter(node -> group.stream()
@@ -107,7 +113,10 @@ public final class NoSpareNode implements LintRule {
     return requires(workload, "podAntiAffinity", other);
   }
 
-  /** Returns whether a required term over nodes of an affinity selects the pods of a workload. */
+  /**
+   * Returns whether a workload has a required affinity or anti-affinity term with the hostname
+   * topology key that selects the other workload's pods.
+   */
   static boolean requires(Workload workload, String affinity, Workload other) {
     for (YamlNode term : workload.podSpec().itemsAt("affinity", affinity, REQUIRED)) {
       if (term.textAt("topologyKey").equals(NodeRequirements.HOSTNAME)
@@ -119,7 +128,8 @@ public final class NoSpareNode implements LintRule {
   }
 
   /**
-   * Returns whether a node-local volume keeps a pod on its node; the default class is local-path.
+   * Returns whether a node-local volume pins a pod to its node. The default storage class is
+   * assumed to be local-path.
    */
   private static boolean isBoundToNode(ManifestModel bundle, KafkaNode node) {
     return node.logDirectories().stream()

@@ -20,9 +20,12 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 
-/** KK7014: without anti-affinity, the scheduler may place Kafka's pods on one node. */
+/**
+ * KK7014: reports Kafka pods that the scheduler may place on the same node, for example because
+ * they have no anti-affinity.
+ */
 public final class NoSpread implements ClusterRule {
-  /** A limit against hostile input. */
+  /** Limits the pairwise comparison of pod templates on very large input. */
   private static final int MAX_TEMPLATES = 100;
 
   @Override
@@ -83,7 +86,10 @@ public final class NoSpread implements ClusterRule {
     }
   }
 
-  /** Reports templates that leave most of the pods one node, whatever else they prefer. */
+  /**
+   * Reports pod templates whose node constraints force a majority of the pods onto one node,
+   * regardless of scheduling preferences. Returns whether a finding was reported.
+   */
   private static boolean isPinnedTogether(String what, List<KafkaNode> nodes, Reporter reporter) {
     Map<Set<String>, List<KafkaNode>> byHosts = new LinkedHashMap<>();
     for (KafkaNode node : nodes) {
@@ -118,14 +124,20 @@ public final class NoSpread implements ClusterRule {
     return false;
   }
 
-  /** Returns the only nodes that a template allows; empty where it names none. */
+  /**
+   * Returns the Kubernetes nodes that a pod template is restricted to, or empty if it has no such
+   * restriction.
+   */
   private static Optional<Set<String>> hosts(Workload workload) {
     return NoSpareNode.requires(workload, "podAffinity", workload)
         ? Optional.of(Set.of("the node of the first pod (podAffinity)"))
         : NodeRequirements.of(workload).values(NodeRequirements.HOSTNAME);
   }
 
-  /** Reports volumes that bind most of the pods to one node, whatever their templates prefer. */
+  /**
+   * Reports PersistentVolumes that bind a majority of the pods to one node, regardless of
+   * scheduling preferences.
+   */
   private static void check(
       String what, List<KafkaNode> nodes, VolumeHosts bound, Reporter reporter) {
     if (bound.pods() * 2 > nodes.size()) {
@@ -171,7 +183,10 @@ public final class NoSpread implements ClusterRule {
     return together;
   }
 
-  /** Returns whether what is to keep the pods apart does not match their labels. */
+  /**
+   * Returns whether the workload has anti-affinity or topology spread terms, but none of them
+   * matches its own pod labels.
+   */
   private static boolean selectsOthers(Workload workload) {
     List<PodPlacement.Separation> separations = PodPlacement.separations(workload);
     return !separations.isEmpty()
@@ -192,7 +207,10 @@ public final class NoSpread implements ClusterRule {
                 PodPlacement.missedKey(missed.get(0)).orElseThrow());
   }
 
-  /** Returns the place of a term with a wrong label or selector, or of the pod template. */
+  /**
+   * Returns the source location of the term with a wrong topology key or selector, or else the
+   * location of the pod template.
+   */
   private static Place place(Workload workload) {
     for (YamlNode term : PodPlacement.missed(workload)) {
       return term.at("topologyKey").place();

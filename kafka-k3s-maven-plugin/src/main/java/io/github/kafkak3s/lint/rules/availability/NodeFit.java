@@ -13,29 +13,31 @@ final class NodeFit {
   private NodeFit() {}
 
   /**
-   * A requirement of a pod that a node does not meet.
+   * A pod requirement that a Kubernetes node does not meet.
    *
-   * @param node the value with the requirement
-   * @param demand the requirement, for messages
-   * @param host the property of the Kubernetes node, for messages
+   * @param node the YAML value that sets the requirement
+   * @param demand the requirement, as shown in messages
+   * @param host the conflicting property of the Kubernetes node, as shown in messages
    */
   record Misfit(YamlNode node, String demand, String host) {}
 
-  /** Returns the first misfit; empty if the pod may fit. */
+  /** Returns the first requirement that the node does not meet, or empty if the pod may fit. */
   static Optional<Misfit> of(Workload workload, KubernetesNode host) {
     return resource(workload, "memory", host.memory(), host)
         .or(() -> resource(workload, "cpu", host.cpu(), host))
         .or(() -> labels(workload, host));
   }
 
-  /** Returns whether selector and affinity match a node, whatever its resources are. */
+  /**
+   * Returns whether the workload's node selector and affinity match a node. Resources are ignored.
+   */
   static boolean mayBePlaced(Workload workload, KubernetesNode host) {
     return labels(workload, host).isEmpty();
   }
 
   /**
-   * Returns whether the pods of a workload may tolerate a node's unknown taint. Tolerations of
-   * Kubernetes' own temporary taints do not count.
+   * Returns whether a workload has a toleration that could match a node's unknown taint.
+   * Tolerations for the built-in {@code node.kubernetes.io/} taints do not count.
    */
   static boolean mayTolerate(Workload workload) {
     return workload.podSpec().itemsAt("tolerations").stream()
@@ -65,7 +67,7 @@ final class NodeFit {
                     host.name(), missed.key(), label(host, missed.label()).orElseThrow())));
   }
 
-  /** Returns a known label of a node. */
+  /** Returns the value of a node label, or empty if it is unknown. */
   private static Optional<String> label(KubernetesNode host, String key) {
     return switch (key) {
       case NodeRequirements.ARCHITECTURE -> host.architecture();
@@ -77,7 +79,10 @@ final class NodeFit {
     };
   }
 
-  /** Returns whether a node was declared by name; the names of counted nodes are generated. */
+  /**
+   * Returns whether a node was declared by name. Nodes declared only as a count have generated
+   * names.
+   */
   private static boolean isDeclared(KubernetesNode host) {
     return host.zone().isPresent()
         || host.architecture().isPresent()

@@ -11,8 +11,8 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * A file of a ConfigMap or Secret that a container executes although it is not executable. Such
- * files have the mode 0644 unless {@code defaultMode} or {@code mode} is set (Kubernetes API,
+ * Detects a container that executes a ConfigMap or Secret file without execute permission. These
+ * files have mode 0644 unless {@code defaultMode} or {@code mode} is set (Kubernetes API,
  * "defaultMode").
  */
 final class NonExecutableScript {
@@ -21,7 +21,7 @@ final class NonExecutableScript {
 
   private NonExecutableScript() {}
 
-  /** Returns the program of a container if it is such a file. */
+  /** Returns the container's program if it is a mounted file without execute permission. */
   static Optional<YamlScalar> of(Workload workload, Container container) {
     List<YamlScalar> line = container.commandLine();
     Optional<YamlScalar> program =

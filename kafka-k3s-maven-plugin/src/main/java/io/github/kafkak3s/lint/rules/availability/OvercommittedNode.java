@@ -16,9 +16,14 @@ import java.util.List;
 import java.util.Optional;
 import java.util.function.Function;
 
-/** KK7016: reports a resource of the nodes if no placement of the pods fits. */
+/**
+ * KK7016: reports pods that together need more memory, CPU or disk than the nodes can provide in
+ * any placement.
+ */
 public final class OvercommittedNode implements LintRule {
-  /** The memory of K3s itself in bytes (K3s page "Resource Profiling"). */
+  /**
+   * The memory that a K3s server itself uses, in bytes (K3s documentation, "Resource Profiling").
+   */
   private static final BigDecimal SERVER = BigDecimal.valueOf(1_600_000_000L);
 
   private static final BigDecimal AGENT = BigDecimal.valueOf(275_000_000L);
@@ -44,7 +49,7 @@ public final class OvercommittedNode implements LintRule {
     isTooMuch(Demand.DISK, hosts, bundle, reporter);
   }
 
-  /** A resource of a node. */
+  /** A node resource that pods consume. */
   private enum Demand {
     REQUESTED_MEMORY("a memory request", KubernetesNode::memory),
     REQUESTED_CPU("a cpu request", KubernetesNode::cpu),
@@ -69,7 +74,8 @@ public final class OvercommittedNode implements LintRule {
     }
 
     /**
-     * Returns the capacity of a node for pods, without the share of K3s or the kubelet's reserve.
+     * Returns the capacity of a node that is available to pods, after subtracting K3s's own memory
+     * or the kubelet's disk reserve.
      */
     private BigDecimal room(KubernetesNode host) {
       BigDecimal all = has.apply(host).orElseThrow().amount();
@@ -82,7 +88,7 @@ public final class OvercommittedNode implements LintRule {
   }
 
   /**
-   * Pods of one size.
+   * A group of pods with the same resource demand.
    *
    * @param size the demand of each pod
    * @param pods the number of pods
@@ -111,7 +117,7 @@ public final class OvercommittedNode implements LintRule {
       sum = sum.add(size.multiply(BigDecimal.valueOf(pods.pods())));
       count += pods.pods();
       boolean isFull = sum.compareTo(room.stream().reduce(BigDecimal.ZERO, BigDecimal::add)) > 0;
-      // All pods so far are at least this large.
+      // The list is sorted by size, so every pod counted so far is at least this large.
       if (isFull || count > places(size, room)) {
         report(demand, pods, count, hosts, reporter);
         return true;
@@ -120,7 +126,7 @@ public final class OvercommittedNode implements LintRule {
     return false;
   }
 
-  /** Returns whether a pod fits on an empty node; KK7015 reports the others. */
+  /** Returns whether a pod fits on at least one empty node. KK7015 reports pods that do not. */
   private static boolean mayBeScheduled(
       Workload workload, Demand demand, List<KubernetesNode> hosts) {
     String resource = demand == Demand.REQUESTED_CPU ? "cpu" : "memory";

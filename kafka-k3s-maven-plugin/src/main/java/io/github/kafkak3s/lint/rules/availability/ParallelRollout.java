@@ -14,7 +14,7 @@ import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
 
-/** KK7017: a rolling update that restarts too many pods at once, or not all of them. */
+/** KK7017: reports a rolling update that restarts too many pods at once or leaves some pods out. */
 public final class ParallelRollout implements LintRule {
   private static final String STRATEGY = "updateStrategy";
   private static final String ROLLING = "rollingUpdate";

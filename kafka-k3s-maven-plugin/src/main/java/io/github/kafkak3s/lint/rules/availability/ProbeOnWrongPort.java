@@ -15,7 +15,7 @@ import io.github.kafkak3s.manifests.objects.Workload;
 import java.util.List;
 import java.util.Optional;
 
-/** KK7020: a probe on a port that Kafka does not open in that pod. */
+/** KK7020: reports a probe on a port that Kafka does not open in that pod. */
 public final class ProbeOnWrongPort implements NodeRule {
   @Override
   public void check(KafkaNode node, Reporter reporter) {
@@ -49,7 +49,10 @@ public final class ProbeOnWrongPort implements NodeRule {
     }
   }
 
-  /** A command that connects to several addresses may need only one of them. */
+  /**
+   * Checks the addresses that an exec probe connects to. If there are several, one open port is
+   * enough, because the command may need only one of them.
+   */
   private static void command(KafkaNode node, Probe probe, Reporter reporter) {
     List<RequestedAddress> asked = RequestedAddress.of(node, probe);
     for (RequestedAddress address : asked) {
@@ -67,7 +70,10 @@ public final class ProbeOnWrongPort implements NodeRule {
     }
   }
 
-  /** Kafka's tools use neither TLS nor SASL, unless a file of options says so. */
+  /**
+   * Reports a probe that runs a Kafka tool against a secured listener without a client config file.
+   * By default, the tools use neither TLS nor SASL.
+   */
   private static void protocol(KafkaNode node, Probe probe, int port, Reporter reporter) {
     String words = String.join(" ", probe.node().textsAt("exec", "command"));
     Optional<KafkaTool> tool = ExecProbeStartsJvm.tool(words).flatMap(KafkaTool::of);
@@ -115,7 +121,10 @@ public final class ProbeOnWrongPort implements NodeRule {
         .about(probe.field());
   }
 
-  /** Returns the impact of a probe that always fails: a StatefulSet may wait for its first pod. */
+  /**
+   * Returns the impact of a probe that always fails. A failing readiness probe also stops the
+   * cluster from starting if the StatefulSet waits for its first pod.
+   */
   public static Impact impact(Workload workload, String probe) {
     boolean waits = workload.object().is("StatefulSet")
         && workload.replicas() > 1

@@ -5,23 +5,28 @@ import java.util.Locale;
 import java.util.Optional;
 
 /**
- * The recommended heap of a node: half of its memory limit, but enough to start.
+ * The recommended heap size of a Kafka node: half of its memory limit, but at least enough to
+ * start.
  *
  * @param min the smallest heap that Kafka starts with, in MiB
  * @param overhead the JVM's memory outside the heap, in MiB
- * @param buffer the size of the log cleaner's buffer, in MiB; 0 where there is none
- * @param minRest the recommended rest of the limit for page cache and JVM, in MiB
- * @param isOurs whether kafka.yaml sets the heap
+ * @param buffer the size of the log cleaner's buffer in MiB, or 0 if the node has no log cleaner
+ * @param minRest the minimum memory to leave for the page cache and JVM overhead, in MiB
+ * @param isOurs whether the manifests are generated, so that the heap is set in kafka.yaml
  */
 record RecommendedHeap(long min, long overhead, long buffer, long minRest, boolean isOurs) {
   private static final String BUFFER = "log.cleaner.dedupe.buffer.size";
 
-  /** Measured with a buffer of 128 MiB: Kafka exits with 192 MiB and starts with 256. */
+  /**
+   * The heap, in MiB, that Kafka needs beyond the log cleaner's buffer. Measured with a 128 MiB
+   * buffer: Kafka exits with a 192 MiB heap and starts with 256 MiB.
+   */
   private static final int BUFFER_OVERHEAD = 64;
 
   /**
-   * Measured with 4.3.1, Java 17, G1 and 256 MiB of used heap: 113 MiB when idle, 130 with one
-   * client. A dedicated controller has fewer threads and classes.
+   * A broker's memory outside the heap, in MiB. Measured with Kafka 4.3.1, Java 17, G1 and 256 MiB
+   * of used heap: 113 MiB when idle, 130 MiB with one client. A dedicated controller needs less,
+   * because it has fewer threads and classes.
    */
   private static final int BROKER_OVERHEAD = 110;
 
@@ -29,7 +34,10 @@ record RecommendedHeap(long min, long overhead, long buffer, long minRest, boole
   private static final int MIN_CACHE = 256;
   private static final int MIN_HEAP = 128;
 
-  /** A broker does not profit from more: it reads and writes through the page cache. */
+  /**
+   * A broker does not benefit from a larger heap, because it reads and writes through the page
+   * cache.
+   */
   private static final long MAX_HEAP = 6 * 1024;
 
   static RecommendedHeap of(KafkaNode node, boolean isOurs) {
@@ -50,7 +58,10 @@ record RecommendedHeap(long min, long overhead, long buffer, long minRest, boole
     return isCleaned ? node.declared().number(BUFFER).map(bytes -> bytes >> 20) : Optional.empty();
   }
 
-  /** Returns whether a broker with this buffer exits at startup. */
+  /**
+   * Returns whether the heap is too small for the log cleaner's buffer, so that the broker exits at
+   * startup.
+   */
   static boolean isTooSmall(long heap, long buffer) {
     return heap <= buffer + BUFFER_OVERHEAD;
   }
@@ -60,7 +71,10 @@ record RecommendedHeap(long min, long overhead, long buffer, long minRest, boole
     return limit - heap < overhead;
   }
 
-  /** Returns whether what Kafka allocates at startup exceeds the limit, whatever its heap is. */
+  /**
+   * Returns whether Kafka's startup allocations exceed the memory limit, regardless of the heap
+   * size.
+   */
   boolean isKilledAtStart(long limit) {
     return limit < buffer + overhead;
   }
@@ -70,7 +84,11 @@ record RecommendedHeap(long min, long overhead, long buffer, long minRest, boole
     return limit - heap < minRest || (limit - heap) * 10 < limit * 4;
   }
 
-  /** Returns the help for a memory limit in MiB; 0 if there is none. */
+  /**
+   * Returns help text that recommends a heap size.
+   *
+   * @param limit the memory limit in MiB, or 0 if the container has no limit
+   */
   String help(long limit) {
     long half = Math.min(limit / 2, MAX_HEAP);
     if (half >= min && !isTight(half, limit)) {

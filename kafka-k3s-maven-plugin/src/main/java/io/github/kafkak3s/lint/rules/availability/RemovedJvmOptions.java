@@ -6,8 +6,9 @@ import java.util.Map;
 import java.util.Optional;
 
 /**
- * JVM options that later Java releases removed and exit with. Tested with Java 17 and 25; releases
- * in between are from HotSpot's list of special flags ({@code arguments.cpp}).
+ * JVM options that newer Java releases have removed and now reject at startup. Tested with Java 17
+ * and 25; the data for other releases comes from HotSpot's list of special flags ({@code
+ * arguments.cpp}).
  */
 final class RemovedJvmOptions {
   /** The variables from which Kafka's start scripts and the JVM read options. */
@@ -41,7 +42,9 @@ final class RemovedJvmOptions {
 
   private RemovedJvmOptions() {}
 
-  /** Reads releases, each with the options that it removed behind it. */
+  /**
+   * Parses a table in which each Java release number is followed by the options that it removed.
+   */
   private static Map<String, Integer> since(String table) {
     Map<String, Integer> since = new HashMap<>();
     int release = 0;

@@ -13,13 +13,13 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /**
- * A call of {@code kafka-storage format} without {@code --ignore-formatted}, which fails at every
- * start after the first (Kafka's {@code Formatter}).
+ * Detects a call to {@code kafka-storage format} without {@code --ignore-formatted}, which fails on
+ * every start after the first (see Kafka's {@code Formatter}).
  */
 final class RepeatedFormat {
   private static final Set<String> FLAGS = Set.of("--ignore-formatted", "-g");
 
-  /** Programs that may empty the disk before. */
+  /** Programs that a script may use to empty the disk before formatting it. */
   private static final Set<String> CLEARING = Set.of("rm", "find", "mv", "rsync", "unlink");
 
   private static final Pattern AND_START = Pattern.compile(
@@ -30,7 +30,7 @@ final class RepeatedFormat {
 
   private RepeatedFormat() {}
 
-  /** Returns the call that makes the second start of a container fail. */
+  /** Returns the format command that makes the container's second start fail. */
   static Optional<Command> of(KafkaNode node, ContainerRun container) {
     boolean isKept = !node.logDirectories().isEmpty()
         && node.logDirectories().stream().allMatch(LogDirectory::isOnLastingVolume);
@@ -55,7 +55,10 @@ final class RepeatedFormat {
     return Optional.empty();
   }
 
-  /** Returns whether a script looks for meta.properties in a directory that is no log directory. */
+  /**
+   * Returns whether a script checks for meta.properties only in directories that are not log
+   * directories.
+   */
   private static boolean checksOtherDirectory(KafkaNode node, String script) {
     Matcher asked = GUARD.matcher(script);
     boolean isAsked = false;

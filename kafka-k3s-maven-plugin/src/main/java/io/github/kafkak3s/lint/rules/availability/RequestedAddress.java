@@ -12,10 +12,10 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /**
- * An address of the own pod to which an exec probe connects, by {@code nc}, one of Kafka's tools,
+ * An address in the probe's own pod that an exec probe connects to, using {@code nc}, a Kafka tool,
  * {@code cub} or the shell's {@code /dev/tcp}.
  *
- * @param host the host, as written
+ * @param host the host, as written in the probe
  * @param port the port
  */
 public record RequestedAddress(String host, int port) {
@@ -24,18 +24,21 @@ public record RequestedAddress(String host, int port) {
   private static final Pattern ADDRESS = Pattern.compile(
       "(?<![\\w.$-])(localhost|127\\.0\\.0\\.1|\\$\\{?(?:HOSTNAME|POD_NAME|POD_IP)\\b[^\\s:/]{0,255}|%s)(?:[:/]|\\s{1,9})([0-9]{2,5})(?![0-9])");
 
-  /** An exit after a failed command, which makes the probe fail too. */
+  /**
+   * Matches {@code || exit 1} and similar constructs, which propagate a command's failure to the
+   * probe.
+   */
   private static final Pattern FAILS =
       Pattern.compile("\\|\\|\\s{0,9}[({]?\\s{0,9}(?:exit|return)\\s{1,9}[1-9][0-9]{0,2}");
 
-  /** Commands with which a probe may pass although the connection fails. */
+  /** Matches shell constructs that can let a probe succeed even though the connection fails. */
   private static final Pattern MAY_PASS =
       Pattern.compile("\\|\\||(?:^|\\s)!\\s|\\b(?:until|while)\\b|;\\s{0,9}(?:true|exit 0)\\s{0,9}$"
           + "|\\|\\s{0,9}(?:cat|cut|head|sed|sort|tail|tee|wc)\\b[^|;&\\n]{0,255}\\s{0,9}$");
 
   /**
-   * Returns the command of a probe with the scripts that it calls; empty if it has none, or may
-   * pass although a program in it fails.
+   * Returns a probe's command together with the scripts that it calls. Returns an empty string if
+   * the probe has no command, or if it can succeed even though a program in it fails.
    */
   public static String decidingCommand(KafkaNode node, Probe probe) {
     StringBuilder command = new StringBuilder();
@@ -49,7 +52,10 @@ public record RequestedAddress(String host, int port) {
     return MAY_PASS.matcher(FAILS.matcher(text).replaceAll("")).find() ? "" : text;
   }
 
-  /** Returns the addresses of a probe; empty if it may pass without a connection. */
+  /**
+   * Returns the addresses that a probe connects to, or an empty list if it can succeed without a
+   * connection.
+   */
   static List<RequestedAddress> of(KafkaNode node, Probe probe) {
     String text = decidingCommand(node, probe);
     List<RequestedAddress> asked = new ArrayList<>();
@@ -63,7 +69,7 @@ public record RequestedAddress(String host, int port) {
     return List.copyOf(asked);
   }
 
-  /** Returns the lines of a script of the bundle that a probe calls, without comments. */
+  /** Returns the non-comment lines of the bundle script that is mounted at the given path. */
   static List<String> script(KafkaNode node, String path) {
     List<String> lines = new ArrayList<>();
     for (ConfigFile file : node.files()) {

@@ -9,7 +9,10 @@ import io.github.kafkak3s.manifests.objects.K8sObject;
 import io.github.kafkak3s.manifests.objects.Probe;
 import java.util.Optional;
 
-/** KK7003: a rolling update continues when a pod is ready, which must mean in sync. */
+/**
+ * KK7003: reports pods that become ready before their replicas are in sync. A rolling update moves
+ * on to the next pod as soon as a pod is ready.
+ */
 public final class ShallowReadiness implements TemplateRule {
   @Override
   public void check(KafkaNode node, Reporter reporter) {

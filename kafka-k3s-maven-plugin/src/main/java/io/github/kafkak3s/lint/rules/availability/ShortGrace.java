@@ -7,7 +7,10 @@ import io.github.kafkak3s.lint.TemplateRule;
 import io.github.kafkak3s.manifests.nodes.KafkaNode;
 import io.github.kafkak3s.manifests.objects.Workload;
 
-/** KK7004: a controlled shutdown needs time to move the leadership of every partition. */
+/**
+ * KK7004: reports a termination grace period that is too short for a controlled shutdown, which has
+ * to move the leadership of every partition.
+ */
 public final class ShortGrace implements TemplateRule {
   private static final String FIELD = "terminationGracePeriodSeconds";
 

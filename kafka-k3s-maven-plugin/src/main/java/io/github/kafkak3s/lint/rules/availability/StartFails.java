@@ -16,7 +16,7 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
 
-/** KK7024: scripts that end or wait forever before Kafka starts. */
+/** KK7024: reports start scripts that exit or wait forever before Kafka starts. */
 public final class StartFails implements LintRule {
   @Override
   public void check(ManifestModel bundle, Reporter reporter) {

@@ -11,7 +11,7 @@ import io.github.kafkak3s.manifests.start.ContainerRun;
 import java.util.List;
 import java.util.Set;
 
-/** KK7023: a script that ignores the failure of a command that Kafka depends on. */
+/** KK7023: reports a script that ignores the failure of a command that Kafka depends on. */
 public final class UncheckedScript implements TemplateRule {
   private static final Set<String> STEPS =
       Set.of("cp", "mv", "install", "chown", "chmod", "chgrp", "kafka-storage", "kafka-storage.sh");
@@ -30,7 +30,7 @@ public final class UncheckedScript implements TemplateRule {
     }
   }
 
-  /** Returns whether the script handles the failure: {@code step || true}. */
+  /** Returns whether the script handles the failure explicitly, as in {@code step || true}. */
   private static boolean isDeliberate(LocatedText script, Command command) {
     List<ShellText> lines = script.text().lines();
     for (int i = 0; i < lines.size(); i++) {

@@ -11,7 +11,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 
-/** KK7015: a pod that the scheduler cannot place on any declared node. */
+/** KK7015: reports a pod that the scheduler cannot place on any declared node. */
 public final class Unschedulable implements LintRule {
   private static final int MAX_SHOWN = 3;
 
@@ -26,7 +26,10 @@ public final class Unschedulable implements LintRule {
     }
   }
 
-  /** Reports a hard topology spread constraint over a label that no node has. */
+  /**
+   * Reports a {@code DoNotSchedule} topology spread constraint whose topology key exists on no
+   * node.
+   */
   private static void label(Workload workload, Reporter reporter) {
     for (YamlNode each : PodPlacement.missed(workload)) {
       if (each.textAt("whenUnsatisfiable").equals("DoNotSchedule")) {

@@ -15,16 +15,17 @@ import java.util.Optional;
 import java.util.Set;
 
 /**
- * The node that the volumes of a bundle bind the most pods to.
+ * The Kubernetes node to which the bundle's PersistentVolumes bind the most pods.
  *
- * @param host its name
- * @param pods how many pods may be on it
- * @param volume one of its volumes
+ * @param host the name of the node
+ * @param pods the number of pods that may run on the node
+ * @param volume one of the node's volumes
  */
 record VolumeHosts(String host, int pods, PersistentVolume volume) {
   /**
-   * Reads where some Kafka nodes run by the PersistentVolumes of the bundle. Empty where it does
-   * not hold a volume for each, or one that any node may have.
+   * Finds the Kubernetes node that hosts the most volumes of the given Kafka nodes. Returns empty
+   * if the bundle lacks a PersistentVolume for any Kafka node, or if a volume is not tied to a
+   * host.
    */
   static Optional<VolumeHosts> of(List<KafkaNode> nodes, ManifestModel bundle) {
 
@@ -50,7 +51,7 @@ record VolumeHosts(String host, int pods, PersistentVolume volume) {
       return Optional.empty();
     }
     int most = Collections.max(byHost.values().stream().map(List::size).toList());
-    // Where there are volumes to spare, the scheduler may take those of other nodes.
+    // If there are spare volumes, the scheduler may choose volumes on other nodes.
     boolean isSpread = volumes.size() > nodes.size()
         && byHost.size() > 1
         && nodes.size() > 1

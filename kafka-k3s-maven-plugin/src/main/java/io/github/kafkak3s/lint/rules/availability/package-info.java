@@ -1,2 +1,2 @@
-/** The rules of area 7 of the catalogue: probes, budgets, placement, shutdown and resources. */
+/** Availability rules (KK70xx): probes, disruption budgets, placement, shutdown and resources. */
 package io.github.kafkak3s.lint.rules.availability;

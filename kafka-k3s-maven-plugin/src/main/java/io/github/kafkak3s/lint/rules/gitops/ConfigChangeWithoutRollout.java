@@ -7,13 +7,13 @@ import io.github.kafkak3s.manifests.objects.Reference;
 import io.github.kafkak3s.manifests.objects.Workload;
 import java.util.regex.Pattern;
 
-/** KK9003: a change of a ConfigMap does not restart the Kafka pods. */
+/** KK9003: reports a ConfigMap that can change without restarting the Kafka pods. */
 public final class ConfigChangeWithoutRollout implements WorkloadRule {
-  /** Parts of the names of annotations with a checksum of the configuration. */
+  /** Matches the names of annotations that hold a checksum of the configuration. */
   private static final Pattern CHECKSUM =
       Pattern.compile("(?i)checksum|sha1|sha256|hash|md5|configmap|config-version");
 
-  /** A name that ends with a hash; that of Kustomize need not have a digit. */
+  /** Matches a name that ends with a hash. A Kustomize hash may consist of letters only. */
   private static final Pattern HASHED =
       Pattern.compile("(?:^|-)(?:(?=[a-z]*+[0-9])[a-z0-9]{8,}+|[bcdfghkmt]{10})$");
 
@@ -53,7 +53,10 @@ public final class ConfigChangeWithoutRollout implements WorkloadRule {
         .anyMatch(CHECKSUM.asPredicate());
   }
 
-  /** Returns whether changed content results in another object. */
+  /**
+   * Returns whether a ConfigMap is immutable or has a hashed name, so that a content change creates
+   * a new object.
+   */
   private static boolean isFixed(K8sObject configMap) {
     return configMap.node().textAt("immutable").equals("true")
         || HASHED.matcher(configMap.name()).find();

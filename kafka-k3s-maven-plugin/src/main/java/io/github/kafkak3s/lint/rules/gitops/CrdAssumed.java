@@ -8,9 +8,7 @@ import io.github.kafkak3s.manifests.objects.K8sObject;
 import java.util.HashSet;
 import java.util.Set;
 
-/**
- * KK9016: custom resources of add-ons that K3s does not contain; one finding for each API group.
- */
+/** KK9016: reports custom resources whose CRDs are not part of K3s, once per API group. */
 public final class CrdAssumed implements LintRule {
   private static final String SKIP = "SkipDryRunOnMissingResource=true";
 

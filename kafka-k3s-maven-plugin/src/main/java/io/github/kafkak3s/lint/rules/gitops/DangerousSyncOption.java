@@ -12,10 +12,10 @@ import io.github.kafkak3s.manifests.objects.K8sObject;
 import java.util.List;
 import java.util.Set;
 
-/** KK9012: sync options that delete and recreate objects with data. */
+/** KK9012: reports sync options that delete and recreate objects that hold data. */
 public final class DangerousSyncOption implements LintRule {
   private static final Set<String> HOLDING = Set.of("StatefulSet", "PersistentVolumeClaim");
-  /** Without it, {@code Replace=true} deletes nothing. */
+  /** {@code Replace=true} deletes objects only in combination with this option. */
   private static final String FORCE = "Force=true";
 
   private static final String OF_FLUX = "kustomize.toolkit.fluxcd.io/force";
@@ -47,7 +47,10 @@ public final class DangerousSyncOption implements LintRule {
     }
   }
 
-  /** Checks the options of an Application, which apply to all of its objects. */
+  /**
+   * Checks the sync options of an Argo CD Application or a Flux Kustomization, which apply to all
+   * objects that it manages.
+   */
   private static void outer(K8sObject object, Reporter reporter) {
     if (object.is("Application") && object.group().equals("argoproj.io")) {
       for (YamlNode item : object.node().itemsAt("spec", "syncPolicy", "syncOptions")) {

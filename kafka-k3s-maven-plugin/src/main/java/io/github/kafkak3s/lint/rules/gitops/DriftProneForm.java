@@ -21,15 +21,14 @@ import java.util.Set;
 import java.util.function.Function;
 
 /**
- * KK9010: values that the API server stores in another form, which Argo CD can show as a
- * difference.
+ * KK9010: reports values that the API server normalizes, which Argo CD can show as permanent drift.
  */
 public final class DriftProneForm implements LintRule {
   private static final Set<String> QUANTITIES = Set.of("requests", "limits", "hard", "capacity");
   private static final Set<String> DROPPED =
       Set.of("requests", "limits", "labels", "annotations", "nodeSelector");
 
-  /** API groups whose objects have durations. */
+  /** API groups whose objects have duration fields. */
   private static final Set<String> HAVE_DURATIONS =
       Set.of("cert-manager.io", "external-secrets.io");
 
@@ -38,7 +37,7 @@ public final class DriftProneForm implements LintRule {
 
   @Override
   public void check(ManifestModel bundle, Reporter reporter) {
-    // Flux uses server-side apply, and the API server reports the differences.
+    // Flux is not affected: it uses server-side apply, so the API server computes the diff.
     boolean byArgo =
         bundle.context().isOurs() || bundle.set().objects().stream().anyMatch(K8sObject::isOfArgo);
     if (!byArgo) {
@@ -106,7 +105,7 @@ public final class DriftProneForm implements LintRule {
     stored(entry, text -> Quantity.parse(text).map(Quantity::canonical), reporter);
   }
 
-  /** Reports a value that is not written in the form in which it is stored. */
+  /** Reports a value that differs from the normalized form that the API server stores. */
   private static void stored(
       YamlMap.Entry entry, Function<String, Optional<String>> form, Reporter reporter) {
     if (entry.value() instanceof YamlScalar scalar) {
@@ -131,7 +130,8 @@ public final class DriftProneForm implements LintRule {
   }
 
   /**
-   * Checks a port of a Service, container or policy; server-side apply uses the protocol as a key.
+   * Reports a Service, container or NetworkPolicy port without a protocol. Server-side apply uses
+   * the protocol as part of the list key.
    */
   private static void protocol(YamlNode port, Reporter reporter) {
     boolean isPort = port.at("port") != null || port.at("containerPort") != null;

@@ -16,8 +16,8 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /**
- * KK9009: text that Flux's post-build substitution ({@code spec.postBuild}) rewrites. An info for
- * generated bundles, since they do not show whether Flux applies them.
+ * KK9009: reports text that Flux's post-build substitution ({@code spec.postBuild}) would rewrite.
+ * For generated bundles the severity is info, because it is unknown whether Flux applies them.
  */
 public final class FluxSubstitution implements LintRule {
   private static final String SWITCH = "kustomize.toolkit.fluxcd.io/substitute";
@@ -68,7 +68,10 @@ public final class FluxSubstitution implements LintRule {
     }
   }
 
-  /** Returns whether the variable is defined for Flux, or may be. */
+  /**
+   * Returns whether a Flux Kustomization defines the variable, or may define it through {@code
+   * substituteFrom}.
+   */
   private static boolean isMeant(String text, List<K8sObject> builds) {
     Matcher variable = VARIABLE.matcher(text);
     return variable.matches()

@@ -8,8 +8,8 @@ import io.github.kafkak3s.manifests.objects.Workload;
 import java.util.List;
 
 /**
- * KK9008: immutable fields of a StatefulSet. For generated bundles, {@code generate} reports the
- * change itself (KK9501).
+ * KK9008: points out the immutable fields of a StatefulSet. Generated bundles are skipped, because
+ * {@code generate} reports changes to these fields as KK9501.
  */
 public final class ImmutableFields implements WorkloadRule {
   private static final List<String> FIELDS =

@@ -12,7 +12,10 @@ import io.github.kafkak3s.manifests.objects.Workload;
 import java.util.HashSet;
 import java.util.Set;
 
-/** KK9002: KK9001 for init containers, sidecars and helpers. */
+/**
+ * KK9002: reports unpinned images of init containers, sidecars and helper pods. KK9001 covers the
+ * Kafka image.
+ */
 public final class MutableHelperImage implements LintRule {
   @Override
   public void check(ManifestModel bundle, Reporter reporter) {

@@ -9,7 +9,7 @@ import io.github.kafkak3s.manifests.nodes.KafkaCluster;
 import io.github.kafkak3s.manifests.nodes.KafkaNode;
 import io.github.kafkak3s.manifests.objects.Container;
 
-/** KK9001: an image of Kafka whose content can change. */
+/** KK9001: reports a Kafka image that is not pinned to a version and digest. */
 public final class MutableImage implements TemplateRule {
   @Override
   public void check(KafkaNode node, Reporter reporter) {

@@ -14,13 +14,13 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 
-/** KK9005: a missing, incomplete or invalid kustomization. */
+/** KK9005: reports a missing, incomplete or invalid kustomization. */
 public final class NoKustomization implements LintRule {
   @Override
   public void check(ManifestModel bundle, Reporter reporter) {
     ManifestSet set = bundle.set();
     Optional<Place> place = bundle.place();
-    // What keeps Kustomize from building may hide the brokers too.
+    // An error that breaks the Kustomize build may also be the reason that no brokers were found.
     if (place.isEmpty() && (set.kustomized().faults().isEmpty() || !namesKafka(set))) {
       return;
     }

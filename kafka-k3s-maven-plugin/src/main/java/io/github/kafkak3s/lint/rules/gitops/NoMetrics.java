@@ -12,12 +12,14 @@ import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
 
-/** KK9006: no metrics of Kafka. */
+/** KK9006: reports a bundle that exposes no Kafka metrics. */
 public final class NoMetrics implements LintRule {
-  /** Endings of the kinds that scrape metrics: PodMonitor, ServiceMonitor, VMPodScrape. */
+  /**
+   * Suffixes of the kinds that scrape metrics, such as PodMonitor, ServiceMonitor and VMPodScrape.
+   */
   private static final List<String> SCRAPERS = List.of("Monitor", "Scrape", "Probe");
 
-  /** Words in the names, images, ports and variables of exporters. */
+  /** Keywords that identify a metrics exporter in a name, image, port or environment variable. */
   private static final List<String> SIGNS =
       List.of("exporter", "metrics", "prometheus", "jmx", "JMX", "javaagent", "jolokia");
 

@@ -10,7 +10,10 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Stream;
 
-/** KK9004: no recommended labels, or a selector that matches other pods. */
+/**
+ * KK9004: reports a workload that lacks the recommended labels or whose selector also matches other
+ * pods.
+ */
 public final class NoStandardLabels implements LintRule {
   private static final String STANDARD = "app.kubernetes.io/";
 

@@ -9,9 +9,9 @@ import io.github.kafkak3s.manifests.ManifestModel;
 import io.github.kafkak3s.manifests.objects.K8sObject;
 
 /**
- * KK9019: kubectl and Argo CD copy each object as JSON into its annotation
- * {@code kubectl.kubernetes.io/last-applied-configuration}; Kubernetes accepts 256 KiB of
- * annotations (apimachinery, {@code TotalAnnotationSizeLimitB}).
+ * KK9019: reports objects that are too large for client-side apply. Argo CD and kubectl copy each
+ * object as JSON into the annotation {@code kubectl.kubernetes.io/last-applied-configuration}, and
+ * Kubernetes limits annotations to 256 KiB (apimachinery, {@code TotalAnnotationSizeLimitB}).
  */
 public final class TooLargeToApply implements LintRule {
   private static final int MAX_BYTES = 256 * 1024;
@@ -30,7 +30,10 @@ public final class TooLargeToApply implements LintRule {
     }
   }
 
-  /** Returns a size and that of a value as JSON, in bytes; counts no further than the limit. */
+  /**
+   * Adds the JSON size of a value, in bytes, to a running total. Stops counting once the limit is
+   * exceeded.
+   */
   private static long size(YamlNode node, long before) {
     long size = before + 2;
     if (node instanceof YamlMap map) {

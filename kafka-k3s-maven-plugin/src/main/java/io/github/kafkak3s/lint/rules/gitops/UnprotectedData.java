@@ -7,7 +7,7 @@ import io.github.kafkak3s.manifests.objects.K8sObject;
 import java.util.ArrayList;
 import java.util.List;
 
-/** KK9011: pruning can delete objects with data. */
+/** KK9011: reports objects that hold data and are not protected from pruning by Argo CD or Flux. */
 public final class UnprotectedData implements LintRule {
   private static final String OF_FLUX = "kustomize.toolkit.fluxcd.io/prune";
 

@@ -10,8 +10,8 @@ import io.github.kafkak3s.manifests.objects.K8sObject;
 import java.util.Set;
 
 /**
- * KK9015: a kustomization that changes a generated bundle. Kustomize renames objects, but not the
- * advertised listeners, voters and node ids in their texts.
+ * KK9015: reports a kustomization that modifies a generated bundle. Kustomize renames objects but
+ * does not update the advertised listeners, voters and node ids inside them.
  */
 public final class UnrelocatableOverlay implements LintRule {
   private static final Set<String> CHANGING =

@@ -4,7 +4,10 @@ import io.github.kafkak3s.manifests.objects.ImageRef;
 import java.util.Map;
 import java.util.Set;
 
-/** The architectures of the public images, by their names in Kubernetes; only certain ones. */
+/**
+ * Looks up the CPU architectures that well-known public images support, using the Kubernetes
+ * architecture names.
+ */
 final class Architectures {
   private static final Map<String, String> ENDINGS = Map.of(
       "amd64", "amd64",
@@ -17,7 +20,7 @@ final class Architectures {
 
   private Architectures() {}
 
-  /** Returns the architectures of an image; none if unknown. */
+  /** Returns the architectures of an image, or an empty set if they are unknown. */
   static Set<String> of(ImageRef image) {
     String tag = image.tag().orElse("");
     String ending = tag.substring(Math.max(tag.lastIndexOf('.'), tag.lastIndexOf('-')) + 1);

@@ -13,9 +13,11 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
 
-/** KK4005: a mounted properties file that Kafka does not read. */
+/** KK4005: reports a mounted properties file that Kafka does not read. */
 public final class ConfigFileNotRead implements LintRule {
-  /** The most important options, which the message compares first. */
+  /**
+   * The properties whose effective values the message compares with the file, most important first.
+   */
   private static final List<String> IMPORTANT = List.of(
       "default.replication.factor",
       "min.insync.replicas",
@@ -63,7 +65,7 @@ public final class ConfigFileNotRead implements LintRule {
         .related(node.start().place(), "started here");
   }
 
-  /** Returns where to mount a properties file, as the end of a help. */
+  /** Returns help text that explains how to make Kafka read a properties file. */
   static String place(KafkaNode node) {
     return node.image().readFiles().isEmpty()
         ? "pass this file to kafka-server-start in the command, or set the options as environment"
@@ -72,7 +74,10 @@ public final class ConfigFileNotRead implements LintRule {
             + ", where the image reads it, or set the options as environment variables";
   }
 
-  /** Returns the effective value of an option of the file if it is known and differs. */
+  /**
+   * Describes the effective value of a property, if that value is known and differs from the value
+   * in the file.
+   */
   private static Optional<String> difference(KafkaNode node, ConfigFile file, String name) {
     ConfigFile.Entry written = file.properties().orElseThrow().byName().get(name);
     return Optional.ofNullable(written)

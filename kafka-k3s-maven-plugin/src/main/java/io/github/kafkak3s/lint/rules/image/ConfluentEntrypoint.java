@@ -4,19 +4,27 @@ import io.github.kafkak3s.core.kafka.KafkaImage;
 import io.github.kafkak3s.core.kafka.KafkaReleases.Threshold;
 import io.github.kafkak3s.manifests.nodes.KafkaNode;
 
-/** The entrypoint of {@code confluentinc/cp-kafka}. */
+/**
+ * Determines whether the entrypoint of {@code confluentinc/cp-kafka} starts a Kafka node, and in
+ * which mode.
+ */
 final class ConfluentEntrypoint {
-  /** Where it is set, a release without ZooKeeper mode lacks all that KRaft mode requires. */
+  /**
+   * The property that indicates a ZooKeeper-mode configuration. On a KRaft-only release, it
+   * explains why the KRaft settings are missing.
+   */
   static final String ZOOKEEPER = "zookeeper.connect";
 
   private ConfluentEntrypoint() {}
 
-  /** Returns whether it starts a node, in KRaft or ZooKeeper mode. */
+  /**
+   * Returns whether the Confluent entrypoint starts the node, in either KRaft or ZooKeeper mode.
+   */
   static boolean starts(KafkaNode node) {
     return node.image() == KafkaImage.CONFLUENT && node.isStartedByImage();
   }
 
-  /** Returns whether it starts a node in KRaft mode. */
+  /** Returns whether the Confluent entrypoint starts the node in KRaft mode. */
   static boolean startsKraft(KafkaNode node) {
     boolean isZooKeeper = !node.release().has(Threshold.KRAFT_ONLY)
         && !node.environment().lacks("KAFKA_ZOOKEEPER_CONNECT");

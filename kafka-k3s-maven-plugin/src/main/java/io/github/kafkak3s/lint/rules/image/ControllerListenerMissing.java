@@ -16,7 +16,7 @@ import java.util.Locale;
 import java.util.Optional;
 import java.util.Set;
 
-/** KK4009: a controller that does not open its controller listener. */
+/** KK4009: reports a controller that does not open its controller listener. */
 public final class ControllerListenerMissing implements LintRule {
   @Override
   public void check(ManifestModel bundle, Reporter reporter) {
@@ -28,7 +28,10 @@ public final class ControllerListenerMissing implements LintRule {
     }
   }
 
-  /** Returns whether the listeners are known: the defaults of bitnami/kafka depend on the tag. */
+  /**
+   * Returns whether the node's listeners are known. The defaults of bitnami/kafka depend on the
+   * tag, so for that image they must be set explicitly.
+   */
   private static boolean isKnown(KafkaNode node) {
     return node.image() != KafkaImage.BITNAMI
         || node.effective().explicit("listeners").isPresent()
@@ -45,7 +48,7 @@ public final class ControllerListenerMissing implements LintRule {
       return;
     }
     List<String> bound = listeners.get().stream().map(ListenerAddress::name).toList();
-    // Kafka converts the names of listeners to upper case, but not those in this option.
+    // Kafka converts listener names to upper case, except in controller.listener.names.
     if (!Collections.disjoint(bound, names.orElse(List.of()))) {
       return;
     }
@@ -87,7 +90,9 @@ public final class ControllerListenerMissing implements LintRule {
         .ifPresent(option -> report.related(option.keyPlace(), "set here, but not in effect"));
   }
 
-  /** Returns the listener that clients are not told of: it is there for the controllers. */
+  /**
+   * Returns the first listener that is not advertised, which is presumably the controller listener.
+   */
   private static Optional<String> unadvertised(List<String> bound, Options options) {
     Optional<List<ListenerAddress>> advertised =
         options.value("advertised.listeners").flatMap(ListenerAddress::parseAll);

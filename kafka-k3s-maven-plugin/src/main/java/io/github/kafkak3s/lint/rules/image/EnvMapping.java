@@ -12,13 +12,14 @@ import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 
 /**
- * KK4010: a variable that the image turns into another option. _ in its name is a dot of the
- * option, __ an underscore, ___ a hyphen.
+ * KK4010: reports an environment variable that the image maps to a different property than
+ * intended. In variable names, {@code _} becomes a dot, {@code __} an underscore and {@code ___} a
+ * hyphen.
  */
 public final class EnvMapping implements TemplateRule {
   private static final String LISTENER = "listener.name.";
 
-  /** The SCRAM mechanisms with dots in place of their hyphens. */
+  /** Matches a SCRAM mechanism name, even if its hyphens were turned into dots or underscores. */
   private static final Pattern SCRAM = Pattern.compile("scram[._-]sha[._-](256|512)[.]");
 
   @Override
@@ -47,7 +48,8 @@ public final class EnvMapping implements TemplateRule {
   }
 
   /**
-   * Returns nothing if the listeners are unknown: sasl.ssl.… may be an option of a listener SASL.
+   * Returns the intended name of a per-listener property. Returns empty if the listeners are
+   * unknown, because {@code sasl.ssl.…} could belong to a listener named SASL.
    */
   private static Optional<String> ofListener(KafkaNode node, String rest) {
     Set<String> names = node.listeners().stream()

@@ -8,7 +8,10 @@ import io.github.kafkak3s.manifests.start.Variable;
 import java.util.Optional;
 import java.util.Set;
 
-/** KK4017: a variable of another image. From the images' public entrypoints. */
+/**
+ * KK4017: reports an environment variable that only a different Kafka image reads. Based on the
+ * published entrypoints of the images.
+ */
 public final class ForeignImageVariable implements TemplateRule {
   private static final String OTHERS = "confluentinc/cp-kafka or apache/kafka";
 
@@ -35,7 +38,10 @@ public final class ForeignImageVariable implements TemplateRule {
     }
   }
 
-  /** Returns this rule's id where an option is written for another image; else nothing. */
+  /**
+   * Returns this rule's id if a property is set through another image's variable, or an empty
+   * string otherwise.
+   */
   public static String causeFor(KafkaNode node, String option) {
     for (Variable variable : node.environment().all()) {
       if (reader(node, variable.name()).isPresent()
@@ -46,7 +52,7 @@ public final class ForeignImageVariable implements TemplateRule {
     return "";
   }
 
-  /** Returns the image that reads a variable, if this one does not. */
+  /** Returns the image that reads a variable, if the node's own image does not read it. */
   private static Optional<String> reader(KafkaNode node, String name) {
     if (OF_WURSTMEISTER.contains(name) && node.image().setByCommand(name).isEmpty()) {
       return Optional.of("wurstmeister/kafka");
@@ -90,7 +96,7 @@ public final class ForeignImageVariable implements TemplateRule {
         || node.image().option(variable).flatMap(node.effective()::explicit).isPresent();
   }
 
-  /** Returns the name of the same variable for this image. */
+  /** Returns the equivalent variable name for the given image. */
   private static Optional<String> here(KafkaImage image, String name) {
     return switch (name) {
       case CLUSTER_ID -> Optional.of(BITNAMI_CLUSTER_ID);
@@ -103,7 +109,7 @@ public final class ForeignImageVariable implements TemplateRule {
     return kind == KafkaImage.BITNAMI ? KafkaImage.CONFLUENT : KafkaImage.BITNAMI;
   }
 
-  /** Returns the value that takes effect instead of the variable. */
+  /** Describes the value that takes effect instead of the ignored variable. */
   private static String instead(KafkaNode node, String name) {
     if (name.equals(CLUSTER_ID)) {
       return "the disk is formatted with another cluster id, a random one if none is set";

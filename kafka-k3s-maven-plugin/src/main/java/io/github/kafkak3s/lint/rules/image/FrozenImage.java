@@ -15,18 +15,21 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.regex.Pattern;
 
-/** KK4013: images that cannot be pulled, or are no longer updated. */
+/** KK4013: reports images that cannot be pulled or are no longer updated. */
 public final class FrozenImage implements LintRule {
   private static final Set<String> HUB =
       Set.of("docker.io", "index.docker.io", "registry-1.docker.io", "registry.hub.docker.com");
 
-  /** Repositories without any tag; others still have {@code latest} (bitnami/containers#83267). */
+  /**
+   * Bitnami repositories with no tags left. The other Bitnami repositories still have {@code
+   * latest} (bitnami/containers#83267).
+   */
   private static final Set<String> EMPTY =
       Set.of("bitnami/etcd", "bitnami/kafka", "bitnami/kafka-exporter", "bitnami/zookeeper");
 
   private static final Set<String> IDLE = Set.of("wurstmeister/kafka", "wurstmeister/zookeeper");
 
-  /** Where publishers keep Helm charts, which have nothing to run. */
+  /** Matches repositories that hold Helm charts, which are not runnable images. */
   private static final Pattern CHARTS = Pattern.compile("(.*/)?(bitnamicharts|strimzi-helm)/.*");
 
   private static final Pattern LIKE_CHARTS = Pattern.compile("(.*/)?(helm-?)?charts/.*");
@@ -80,7 +83,10 @@ public final class FrozenImage implements LintRule {
         : "another image of the same program";
   }
 
-  /** Returns why an image can no longer be pulled; empty if it can, or if unknown. */
+  /**
+   * Returns the reason that an image can no longer be pulled, or empty if it is not known to be
+   * withdrawn.
+   */
   private static Optional<String> withdrawn(ImageRef image) {
     if (image.repository().startsWith("public.ecr.aws/bitnami/")) {
       return Optional.of("public.ecr.aws/bitnami was removed in June 2026");
@@ -98,7 +104,9 @@ public final class FrozenImage implements LintRule {
         : Optional.of("the versioned tags of docker.io/bitnami were removed in September 2025");
   }
 
-  /** Returns the repository on Docker Hub; empty for another registry. */
+  /**
+   * Returns the Docker Hub repository name, or an empty string if the image is in another registry.
+   */
   private static String ofHub(String repository) {
     int slash = repository.indexOf('/');
     String first = slash < 0 ? "" : repository.substring(0, slash);

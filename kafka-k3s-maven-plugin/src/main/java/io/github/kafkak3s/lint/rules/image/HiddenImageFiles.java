@@ -9,7 +9,7 @@ import io.github.kafkak3s.manifests.objects.Container.Mount;
 import java.util.List;
 import java.util.Optional;
 
-/** KK4006: a volume that hides files of the image. */
+/** KK4006: reports a volume mount that hides files in the image. */
 public final class HiddenImageFiles implements TemplateRule {
   @Override
   public void check(KafkaNode node, Reporter reporter) {
@@ -43,7 +43,10 @@ public final class HiddenImageFiles implements TemplateRule {
                 + " /etc/kafka-config, or add a logging configuration and KAFKA_LOG4J_OPTS"));
   }
 
-  /** Returns whether the logging file stays hidden: an entrypoint writes it again if it can. */
+  /**
+   * Returns whether the logging configuration stays hidden. The image's entrypoint recreates the
+   * file if the mount is writable.
+   */
   private static boolean needsLogging(KafkaNode node, Mount mount) {
     return switch (node.start().by()) {
       case IMAGE -> node.workload().isReadOnly(mount);
@@ -52,7 +55,7 @@ public final class HiddenImageFiles implements TemplateRule {
     };
   }
 
-  /** Returns the mount that certainly hides a file of the image. */
+  /** Returns the mount that is known to hide the image's file at the given path. */
   private static Optional<Mount> hiding(KafkaNode node, String path) {
     return node.container()
         .mountOf(path)

@@ -13,7 +13,10 @@ import java.util.List;
 import java.util.Optional;
 import java.util.regex.Pattern;
 
-/** KK4015: a port of the JVM in the environment, which Kafka's tools try to open as well. */
+/**
+ * KK4015: reports a JMX or agent port that is set in the container's environment. Kafka's tools
+ * inherit the variable and try to open the same port.
+ */
 public final class JmxPortInEnv implements TemplateRule {
   private static final Pattern SEPARATOR = Pattern.compile("[\\s;&|()\"'`=]+");
 
@@ -35,7 +38,10 @@ public final class JmxPortInEnv implements TemplateRule {
     }
   }
 
-  /** Reports the first probe that runs a tool with the variable; false if there is none. */
+  /**
+   * Reports the first probe that runs a Kafka tool with the variable set. Returns whether there is
+   * such a probe.
+   */
   private static boolean reportProbe(KafkaNode node, JvmPort port, Reporter reporter) {
     String name = port.variable().name();
     for (String field : List.of("startupProbe", "livenessProbe", "readinessProbe")) {

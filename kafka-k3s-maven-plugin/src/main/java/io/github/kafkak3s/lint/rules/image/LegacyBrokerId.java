@@ -6,7 +6,7 @@ import io.github.kafkak3s.manifests.nodes.KafkaNode;
 import io.github.kafkak3s.manifests.start.Variable;
 import java.util.Optional;
 
-/** KK4008: the node id by its name from ZooKeeper mode. */
+/** KK4008: reports a node id that is set as {@code broker.id}, its name in ZooKeeper mode. */
 public final class LegacyBrokerId implements TemplateRule {
   private static final Optional<String> OLD = Optional.of("broker.id");
 

@@ -29,7 +29,8 @@ public final class MissingAdvertisedListenersEnv implements TemplateRule {
   }
 
   /**
-   * Returns whether it may be a broker: for a dedicated controller, the image rejects the variable.
+   * Returns whether the node may be a broker. On a dedicated controller, the image rejects
+   * KAFKA_ADVERTISED_LISTENERS.
    */
   private static boolean mayBeBroker(KafkaNode node) {
     return node.environment().lacks("KAFKA_PROCESS_ROLES")

@@ -11,9 +11,11 @@ import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.Set;
 
-/** KK4007: an option that is set in a properties file and in a variable. */
+/**
+ * KK4007: reports a property that is set both in a properties file and in an environment variable.
+ */
 public final class OptionInTwoPlaces implements TemplateRule {
-  /** Reported by KK2101, KK3003 and KK4008. */
+  /** Conflicts in these properties are reported by KK2101, KK3003 and KK4008. */
   private static final Set<String> NODE_ID = Set.of("node.id", "broker.id");
 
   @Override

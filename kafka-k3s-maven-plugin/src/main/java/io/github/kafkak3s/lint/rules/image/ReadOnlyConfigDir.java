@@ -7,7 +7,9 @@ import io.github.kafkak3s.manifests.objects.Container.Mount;
 import java.util.List;
 import java.util.Optional;
 
-/** KK4004: a read-only mount where the entrypoint writes the properties file. */
+/**
+ * KK4004: reports a read-only mount at the path where the entrypoint writes the properties file.
+ */
 public final class ReadOnlyConfigDir implements TemplateRule {
   @Override
   public void check(KafkaNode node, Reporter reporter) {

@@ -10,7 +10,9 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 
-/** KK4012: a read-only root filesystem without volumes for the paths that Kafka writes to. */
+/**
+ * KK4012: reports a read-only root filesystem without volumes for the paths that Kafka writes to.
+ */
 public final class ReadOnlyRoot implements TemplateRule {
   private static final String FIELD = "readOnlyRootFilesystem";
 
@@ -59,8 +61,8 @@ public final class ReadOnlyRoot implements TemplateRule {
   }
 
   /**
-   * Returns the directory of the JVM's GC log, which {@code kafka-run-class} configures; without it
-   * the JVM exits.
+   * Returns the directory in which {@code kafka-run-class} puts the GC log. The JVM exits if it
+   * cannot write there.
    */
   private static Optional<String> logDirectory(KafkaNode node) {
     if (!node.environment().lacks("LOG_DIR")) {

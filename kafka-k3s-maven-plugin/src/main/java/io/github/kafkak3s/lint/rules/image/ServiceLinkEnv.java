@@ -18,18 +18,23 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 
-/** KK4011: Kubernetes sets variables for Services, which the image turns into options. */
+/**
+ * KK4011: reports Service link variables that Kubernetes injects and the image turns into Kafka
+ * properties.
+ */
 public final class ServiceLinkEnv implements LintRule {
   private static final String FIELD = "enableServiceLinks";
   private static final String NAME = "kafka";
   private static final String PORT = "_PORT";
 
-  /** Passes the port on to Kafka 2.8, which exits (wurstmeister/kafka-docker#122). */
+  /**
+   * This image passes KAFKA_PORT on to Kafka 2.8, which then exits (wurstmeister/kafka-docker#122).
+   */
   private static final String WURSTMEISTER = "wurstmeister/kafka";
 
   /**
-   * The images that exit if a former option for the port is set, by the Service that sets it
-   * ({@code configure} of Confluent's).
+   * Maps a Service name to the image that exits when that Service injects its deprecated port
+   * variable. See the {@code configure} scripts of the Confluent images.
    */
   private static final Map<String, String> REJECTING = Map.of(
       "schema-registry",
@@ -39,7 +44,7 @@ public final class ServiceLinkEnv implements LintRule {
       NAME,
       WURSTMEISTER);
 
-  /** Newer tags of cp-kafka-rest ignore the port if this is set. */
+  /** Newer tags of cp-kafka-rest ignore the port variable if this variable is set. */
   private static final String REST_LISTENERS = "KAFKA_REST_LISTENERS";
 
   @Override
@@ -64,7 +69,10 @@ public final class ServiceLinkEnv implements LintRule {
     }
   }
 
-  /** Checks a program beside Kafka for a Service that sets its former option. */
+  /**
+   * Reports a workload, such as Schema Registry, whose image rejects the port variable that a
+   * Service injects.
+   */
   private static void checkPort(Workload workload, Service service, Reporter reporter) {
     String image = REJECTING.get(service.name());
     String variable = prefix(service) + PORT;
@@ -95,7 +103,7 @@ public final class ServiceLinkEnv implements LintRule {
                 entry -> entry.name().equals(variable) || entry.name().equals(REST_LISTENERS));
   }
 
-  /** Returns how the variables of a Service begin. */
+  /** Returns the prefix of the environment variables that Kubernetes injects for a Service. */
   private static String prefix(Service service) {
     return service.name().toUpperCase(Locale.ROOT).replace('-', '_');
   }
@@ -105,7 +113,10 @@ public final class ServiceLinkEnv implements LintRule {
         && isLinked(node.workload().object(), service);
   }
 
-  /** Returns whether Kubernetes sets variables for a Service: only if it has a cluster IP. */
+  /**
+   * Returns whether Kubernetes injects a Service's variables into the pods, which requires a
+   * cluster IP and the same namespace.
+   */
   private static boolean isLinked(K8sObject pods, Service service) {
     return !service.isHeadless()
         && !service.type().equals("ExternalName")
@@ -161,8 +172,9 @@ public final class ServiceLinkEnv implements LintRule {
   }
 
   /**
-   * Confluent's entrypoint rejects KAFKA_PORT; Apache's replaces its default file if any option is
-   * set.
+   * Returns whether the injected variables prevent Kafka from starting. Confluent's entrypoint
+   * rejects KAFKA_PORT, and Apache's entrypoint replaces its default config file as soon as any
+   * property is set.
    */
   private static boolean stops(KafkaNode node, Service service, List<String> left) {
     if (node.image().isOfConfluent()) {

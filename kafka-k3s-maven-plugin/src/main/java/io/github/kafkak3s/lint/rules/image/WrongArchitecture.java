@@ -14,7 +14,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
 
-/** KK4014: an image that does not exist for the architecture of a node. */
+/** KK4014: reports an image that is not available for the CPU architecture of a node. */
 public final class WrongArchitecture implements LintRule {
   @Override
   public void check(ManifestModel bundle, Reporter reporter) {
@@ -48,14 +48,14 @@ public final class WrongArchitecture implements LintRule {
             .help(
                 "use an image for that architecture, or set a nodeSelector for kubernetes.io/arch");
         if (!Collections.disjoint(there, needed)) {
-          report.latent(); // Until a pod is scheduled on such a node.
+          report.latent(); // It fails only once a pod is scheduled on such a node.
         }
         return;
       }
     }
   }
 
-  /** Returns the architectures that the images of a pod certainly have to support. */
+  /** Returns the architectures that a pod's images are known to need. */
   private static Set<String> needed(LintContext context, Workload workload) {
     NodeRequirements required = NodeRequirements.of(workload);
     Set<String> needed = new TreeSet<>(required

@@ -1,2 +1,2 @@
-/** Rules KK40xx: how the images read environment variables and mounted files. */
+/** Image rules (KK40xx): how the Kafka images read environment variables and mounted files. */
 package io.github.kafkak3s.lint.rules.image;

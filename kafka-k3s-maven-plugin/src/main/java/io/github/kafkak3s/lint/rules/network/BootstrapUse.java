@@ -9,12 +9,12 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * A broker port that another workload of the bundle connects to, by an address in its environment,
- * its command or a ConfigMap.
+ * A broker port that another workload in the bundle connects to, found through an address in the
+ * workload's environment, command or ConfigMap.
  *
- * @param target the brokers
+ * @param target the workload that runs the brokers
  * @param port the container port
- * @param host the host by which it is configured
+ * @param host the host name in the client's configuration
  */
 record BootstrapUse(Workload target, int port, String host) {
   /** Returns the distinct broker ports that a workload connects to. */

@@ -18,8 +18,8 @@ import java.util.Optional;
 import java.util.stream.Stream;
 
 /**
- * KK5013: a TLS client rejects a certificate that does not contain the host it connected to, and
- * some issuers sign no certificate with such hosts.
+ * KK5013: reports a certificate that lacks an advertised host name, which TLS clients reject. Also
+ * reports issuers that cannot sign the required host names.
  */
 public final class CertificateNames implements LintRule {
   private static final String HOST_CHECK = "ssl.endpoint.identification.algorithm";
@@ -63,7 +63,7 @@ public final class CertificateNames implements LintRule {
     return algorithm.filter(String::isBlank).isPresent();
   }
 
-  /** Returns the hosts by which clients and peers connect to the TLS listeners of a node. */
+  /** Returns the host names that clients and peers use to reach a node's TLS listeners. */
   private static Stream<String> hosts(KafkaNode node) {
     List<NodeListener> encrypted =
         node.listeners().stream().filter(NodeListener::isEncrypted).toList();
@@ -98,7 +98,7 @@ public final class CertificateNames implements LintRule {
         || name.startsWith("*.") && dot > 0 && name.substring(1).equals(bare.substring(dot));
   }
 
-  /** Returns whether other brokers verify a host. */
+  /** Returns whether other brokers connect to the host over TLS and therefore verify it. */
   private static boolean isOfPeers(ManifestModel bundle, KafkaNode node, String host) {
     return UnresolvableAdvertisedHost.hasPeers(bundle, node)
         && node.listeners().stream()

@@ -16,7 +16,10 @@ import io.github.kafkak3s.manifests.objects.Service;
 import io.github.kafkak3s.manifests.objects.Workload;
 import java.util.List;
 
-/** KK5005: a client of the controller port can change the cluster's metadata. */
+/**
+ * KK5005: reports a controller port that every pod can reach. Any client of that port can change
+ * the cluster's metadata.
+ */
 public final class ControllerOpen implements TemplateRule {
   @Override
   public void check(KafkaNode node, Reporter reporter) {
@@ -47,7 +50,10 @@ public final class ControllerOpen implements TemplateRule {
     }
   }
 
-  /** Returns whether a rule allows all pods on a port; false for port ranges. */
+  /**
+   * Returns whether an ingress rule allows all pods to reach a port. Port ranges are not evaluated
+   * and yield false.
+   */
   private static boolean allowsAll(YamlNode rule, Workload workload, int port) {
     List<YamlNode> ports = rule.itemsAt("ports");
     boolean isOfPort = ports.isEmpty()

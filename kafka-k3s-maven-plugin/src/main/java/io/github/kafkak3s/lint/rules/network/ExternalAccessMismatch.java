@@ -24,7 +24,10 @@ import java.util.Map;
 import java.util.SortedSet;
 import java.util.TreeSet;
 
-/** KK5017: after the bootstrap request, a client connects to the advertised address. */
+/**
+ * KK5017: reports external access that does not match the advertised listeners. After the bootstrap
+ * request, clients connect to the advertised address.
+ */
 public final class ExternalAccessMismatch implements LintRule {
   private static final String CONNECT =
       "external clients connect to that address after the bootstrap request";
@@ -69,8 +72,8 @@ public final class ExternalAccessMismatch implements LintRule {
   /**
    * A listener that is advertised as localhost.
    *
-   * @param first its first broker
-   * @param ports the ports that a client needs on its own computer
+   * @param first the first broker that has the listener
+   * @param ports the ports that must be forwarded from the client's computer
    */
   private record Forwarded(KafkaNode first, SortedSet<Integer> ports) {
     void add(ExternalAccess access) {
@@ -81,7 +84,10 @@ public final class ExternalAccessMismatch implements LintRule {
     }
   }
 
-  /** Returns whether the ports of a computer can be forwarded to a listener, as k3d and kind do. */
+  /**
+   * Returns whether a listener is reachable through ports forwarded from localhost, as with k3d and
+   * kind.
+   */
   private static boolean isForwarded(
       KafkaCluster cluster, KafkaNode node, ExternalAccess access, List<ExternalAccess> accesses) {
     NodeListener listener = access.listener();
@@ -114,7 +120,10 @@ public final class ExternalAccessMismatch implements LintRule {
     return Texts.listed(ports.stream().map(String::valueOf).toList());
   }
 
-  /** Returns what makes a listener known by an address outside, in the words of its reader. */
+  /**
+   * Returns help text for advertising an external address. For generated bundles, the text names
+   * the field in kafka.yaml.
+   */
   static String advertise(ManifestModel bundle, String listener) {
     return bundle.context().isOurs()
         ? "set expose.host of the listener %s in kafka.yaml to a name or address that external clients can connect to"
@@ -122,10 +131,14 @@ public final class ExternalAccessMismatch implements LintRule {
         : "advertise a name or address that external clients can connect to";
   }
 
-  /** Returns the accesses of external clients to the listeners of a broker. */
+  /**
+   * Returns the Services, routes and host ports through which external clients reach a broker's
+   * listeners.
+   */
   static List<ExternalAccess> forClients(ManifestModel bundle, List<Route> routes, KafkaNode node) {
     List<ExternalAccess> all = ExternalAccess.to(bundle, routes, node);
-    // A hostPort may be for peers, or left by a converter: it counts where no host is advertised.
+    // A hostPort may be meant for peers or left over from a conversion tool, so it counts only if
+    // no external host is advertised.
     boolean isHostless = !node.workload().isOnHostNetwork()
         && all.stream()
             .map(ExternalAccess::listener)
@@ -134,7 +147,7 @@ public final class ExternalAccessMismatch implements LintRule {
         .filter(each -> !each.listener().isController())
         .filter(each -> each.type() != ExternalAccess.Type.HOST
             || isHostless && !node.mayBeBetweenNodes(each.listener()))
-        // Only with ssl-passthrough is it known what the controller of an Ingress does.
+        // The behaviour of an Ingress controller is known only if ssl-passthrough is set.
         .filter(each -> !each.object().is("Ingress") || each.port() > 0)
         .toList();
   }
@@ -153,7 +166,10 @@ public final class ExternalAccessMismatch implements LintRule {
             + "clients");
   }
 
-  /** Traefik gives a route with {@code tls} only TLS connections, and sees a host only in those. */
+  /**
+   * Checks the TLS settings of a Traefik route. A route with {@code tls} receives only TLS
+   * connections, and Traefik can match a host name only on TLS connections.
+   */
   private static void traefik(ExternalAccess access, Reporter reporter) {
     YamlNode spec = access.object().node().at("spec");
     NodeListener listener = access.listener();
@@ -161,7 +177,8 @@ public final class ExternalAccessMismatch implements LintRule {
     boolean isByHost = spec.at("tls") == null
         && spec.itemsAt("routes").stream()
             .allMatch(route -> route.textAt("match").matches("HostSNI\\(`[^*]+`\\)"));
-    // With tls or a serversTransport at a service, Traefik can open a TLS connection of its own.
+    // If a service sets tls or a serversTransport, Traefik can open its own TLS connection to the
+    // broker.
     boolean isTerminated = spec.at("tls") instanceof YamlMap
         && spec.textAt("tls", "passthrough").matches("|false")
         && spec.itemsAt("routes").stream()
@@ -187,7 +204,10 @@ public final class ExternalAccessMismatch implements LintRule {
     }
   }
 
-  /** Reports an advertised port or host that nothing opens; KK5010 is about node ports' range. */
+  /**
+   * Reports an advertised port or host that no Service or route exposes. KK5010 covers ports in the
+   * NodePort range.
+   */
   private static void port(
       ManifestModel bundle,
       List<Route> routes,
@@ -224,7 +244,7 @@ public final class ExternalAccessMismatch implements LintRule {
       }
       return;
     }
-    // A router or load balancer outside of the bundle may forward a port that was chosen for it.
+    // A router or load balancer outside the bundle may forward a deliberately chosen port.
     boolean isChosen = access.type() == ExternalAccess.Type.NODE_PORT
         && (address.port() != listener.bind().port()
             || address.host().endsWith(".docker.internal"));
@@ -250,7 +270,10 @@ public final class ExternalAccessMismatch implements LintRule {
         .about(listener.name());
   }
 
-  /** Returns whether proxies have no route for a host, which clients send as server name (SNI). */
+  /**
+   * Returns whether no proxy route matches a host name, which clients send as the TLS server name
+   * (SNI).
+   */
   private static boolean isUnrouted(List<Route> routes, List<ExternalAccess> to, String host) {
     return host.matches("[a-z0-9.-]*[a-z]")
         && to.stream().allMatch(each -> each.type() == ExternalAccess.Type.ROUTE)
@@ -260,14 +283,20 @@ public final class ExternalAccessMismatch implements LintRule {
             .noneMatch(names -> names.isEmpty() || names.contains(host));
   }
 
-  /** A Service of type LoadBalancer has node ports too. */
+  /**
+   * Returns whether the external access may expose a port. A LoadBalancer Service also has node
+   * ports.
+   */
   private static boolean mayOpen(ExternalAccess access, int port) {
     return access.port() == 0
         || access.port() == port
         || access.object().is("Service") && NodePortRange.isInRange(port);
   }
 
-  /** Returns whether a Service opens a port for other pods than Kafka's, which may forward it. */
+  /**
+   * Returns whether an external Service exposes the port for non-Kafka pods, which may proxy it to
+   * Kafka.
+   */
   private static boolean isOpenedByProxy(ManifestModel bundle, int port) {
     return bundle.services().stream()
         .filter(service ->
@@ -275,7 +304,10 @@ public final class ExternalAccessMismatch implements LintRule {
         .anyMatch(service -> service.ports().stream().anyMatch(each -> each.port() == port));
   }
 
-  /** One usable port is enough: an object may open others for peers. */
+  /**
+   * Returns whether external clients may be able to use any listener that the Service or route
+   * exposes. Its other ports may be meant for peers.
+   */
   private static boolean mayBeUsed(
       ManifestModel bundle, KafkaNode node, ExternalAccess access, List<ExternalAccess> accesses) {
     return accesses.stream()
@@ -283,10 +315,14 @@ public final class ExternalAccessMismatch implements LintRule {
         .anyMatch(each -> mayBeUsed(bundle, node, each.listener()));
   }
 
-  /** KK5002 reports the bare name of a pod, and localhost where other brokers connect to it. */
+  /**
+   * Returns whether a listener's advertised address may work for external clients. Also returns
+   * true for localhost on an inter-broker listener, which KK5002 reports, as it does bare pod
+   * names.
+   */
   private static boolean mayBeUsed(ManifestModel bundle, KafkaNode node, NodeListener listener) {
     if (node.advertisesOwnName(listener)) {
-      // In the network of its node, a pod has the node's name.
+      // With hostNetwork, the pod has the host name of its Kubernetes node.
       return node.workload().isOnHostNetwork();
     }
     if (isPodIp(node, listener) || isUnadvertised(node, listener)) {
@@ -310,7 +346,10 @@ public final class ExternalAccessMismatch implements LintRule {
             .anyMatch("status.podIP"::equals);
   }
 
-  /** Without the inter-broker listener Kafka exits, which KK5012 reports. */
+  /**
+   * Returns whether a listener is missing from {@code advertised.listeners}. The inter-broker
+   * listener is excluded: Kafka exits without it, which KK5012 reports.
+   */
   private static boolean isUnadvertised(KafkaNode node, NodeListener listener) {
     return listener.advertised().isEmpty()
         && !node.mayBeBetweenNodes(listener)
@@ -325,7 +364,7 @@ public final class ExternalAccessMismatch implements LintRule {
       ManifestModel bundle, KafkaNode node, ExternalAccess access, Reporter reporter) {
     NodeListener listener = access.listener();
     ListenerAddress address = listener.advertised().orElse(listener.bind());
-    // What kafka.yaml does not expose is advertised by the pod's own name and port.
+    // A listener that kafka.yaml does not expose is advertised with the pod's own name and port.
     boolean isExposed = bundle.context().isOurs()
         ? address.port() != listener.bind().port()
             || !bundle.dns().resolve(address.host(), "").means(node.workload())
@@ -343,7 +382,7 @@ public final class ExternalAccessMismatch implements LintRule {
     } else if (isPodIp(node, listener)) {
       fault = "advertised by the IP address of the pod";
       consequence = CONNECT + ", and reach no broker";
-      // Some clouds route the addresses of pods to other machines.
+      // Some clouds make pod IP addresses reachable from outside the cluster.
       mayWork = address.port() == listener.bind().port()
           && (access.type() != ExternalAccess.Type.NODE_PORT || node.mayBeBetweenNodes(listener));
     }

@@ -17,7 +17,7 @@ import java.util.Locale;
 import java.util.Optional;
 import java.util.Set;
 
-/** Checks the listeners of one node as {@code KafkaConfig.validateValues} does. */
+/** Validates the listeners of one Kafka node the same way as {@code KafkaConfig.validateValues}. */
 record ListenerCheck(KafkaNode node, Reporter reporter) {
   private static final String LISTENERS = "listeners";
   private static final String ADVERTISED = "advertised.listeners";
@@ -118,8 +118,8 @@ record ListenerCheck(KafkaNode node, Reporter reporter) {
   private void map() {
     Optional<NodeOption> written = node.declared().explicit(MAP);
     Optional<List<String>> pairs = node.declared().list(MAP);
-    // Without a map, the names of the controller listeners must be known; KK4009 reports missing
-    // ones.
+    // Without a protocol map, the check needs the controller listener names. KK4009 reports them if
+    // they are missing.
     boolean isKnown = written.isPresent()
         || node.declared().lacks(MAP)
             && node.image() != KafkaImage.BITNAMI
@@ -144,7 +144,7 @@ record ListenerCheck(KafkaNode node, Reporter reporter) {
     }
     List<String> names = new ArrayList<>();
     for (NodeListener listener : node.listeners()) {
-      // Without a map, Kafka maps controller listeners to PLAINTEXT (KIP-631).
+      // Without a protocol map, Kafka maps controller listeners to PLAINTEXT (KIP-631).
       if (written.isPresent() || !listener.isController()) {
         names.add(listener.name());
       }
@@ -238,7 +238,8 @@ record ListenerCheck(KafkaNode node, Reporter reporter) {
   }
 
   /**
-   * Kafka nodes authenticate to each other by GSSAPI by default, which the listener must accept.
+   * Checks that the listeners between Kafka nodes accept the SASL mechanism that the nodes use,
+   * which is GSSAPI by default.
    */
   private void mechanisms() {
     for (NodeListener listener : node.listeners()) {

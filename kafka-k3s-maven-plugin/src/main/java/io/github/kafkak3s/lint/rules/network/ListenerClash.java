@@ -4,7 +4,7 @@ import io.github.kafkak3s.lint.NodeRule;
 import io.github.kafkak3s.lint.Reporter;
 import io.github.kafkak3s.manifests.nodes.KafkaNode;
 
-/** KK5012: contradictions between listeners that make Kafka exit at startup. */
+/** KK5012: reports inconsistent listener settings that make Kafka exit at startup. */
 public final class ListenerClash implements NodeRule {
   @Override
   public void check(KafkaNode node, Reporter reporter) {

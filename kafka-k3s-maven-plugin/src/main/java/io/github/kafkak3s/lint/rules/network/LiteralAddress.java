@@ -15,14 +15,18 @@ import io.github.kafkak3s.manifests.objects.K8sObject;
 import java.util.List;
 import java.util.regex.Pattern;
 
-/** KK5018: the IP addresses of pods and nodes change, their names do not. */
+/**
+ * KK5018: reports IP addresses in advertised listeners and voter lists. Pod and node addresses
+ * change, but their DNS names do not.
+ */
 public final class LiteralAddress implements LintRule {
   private static final Pattern SEPARATOR = Pattern.compile("[\\s,/-]+");
 
   @Override
   public void check(ManifestModel bundle, Reporter reporter) {
     if (bundle.context().isOurs()) {
-      // Only the host of an exposed listener can be an IP address, which is supported.
+      // In a generated bundle, only the host of an exposed listener can be an IP address, and that
+      // is supported.
       return;
     }
     for (KafkaNode node : bundle.nodes()) {
@@ -52,9 +56,9 @@ public final class LiteralAddress implements LintRule {
   }
 
   /**
-   * Returns whether a Service has an address by its manifest: in {@code clusterIP},
-   * {@code loadBalancerIP}, {@code externalIPs} or an annotation (MetalLB, Cilium, kube-vip), or a
-   * custom resource hands it out (IPAddressPool, Gateway).
+   * Returns whether the manifests assign an IP address statically. A Service does so in {@code
+   * clusterIP}, {@code loadBalancerIP}, {@code externalIPs} or an annotation (MetalLB, Cilium,
+   * kube-vip); so can a custom resource (IPAddressPool, Gateway).
    */
   private static boolean isAssigned(ManifestModel bundle, String host) {
     for (K8sObject object : bundle.set().objects()) {

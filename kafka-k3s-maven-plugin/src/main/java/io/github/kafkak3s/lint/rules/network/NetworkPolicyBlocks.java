@@ -18,7 +18,10 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 
-/** KK5014: K3s enforces network policies: a selected pod accepts only what a policy allows. */
+/**
+ * KK5014: reports NetworkPolicies that block traffic that Kafka needs. K3s enforces them, so a
+ * selected pod accepts only explicitly allowed traffic.
+ */
 public final class NetworkPolicyBlocks implements LintRule {
   @Override
   public void check(ManifestModel bundle, Reporter reporter) {
@@ -60,7 +63,7 @@ public final class NetworkPolicyBlocks implements LintRule {
     }
   }
 
-  /** A program of the bundle needs its brokers, and the DNS to find them. */
+  /** Checks that a client workload in the bundle can reach its brokers and the cluster DNS. */
   private static void clients(PolicyView view, Workload client, Reporter reporter) {
     String consequence = "the pods cannot connect to Kafka";
     List<BootstrapUse> uses = BootstrapUse.of(view.bundle(), client);
@@ -97,7 +100,10 @@ public final class NetworkPolicyBlocks implements LintRule {
         .related(port.place(), "the scrape configuration");
   }
 
-  /** An inter-broker listener may be closed to clients if another listener is open. */
+  /**
+   * Reports a broker listener that is blocked for all clients. The inter-broker listener may be
+   * blocked as long as another listener is open.
+   */
   private static void clients(PolicyView view, KafkaNode node, Reporter reporter) {
     int open = 0;
     NodeListener closed = null;
@@ -139,7 +145,7 @@ public final class NetworkPolicyBlocks implements LintRule {
             .anyMatch(voter -> voter.port() == listener.bind().port());
   }
 
-  /** Returns whether a Service exposes a listener that is not the inter-broker one. */
+  /** Returns whether a Service exposes the listener and it is not the inter-broker listener. */
   private static boolean isOffered(ManifestModel bundle, KafkaNode node, NodeListener listener) {
     return !node.isBetweenBrokers(listener)
         && bundle.servicesOf(node.workload()).stream()

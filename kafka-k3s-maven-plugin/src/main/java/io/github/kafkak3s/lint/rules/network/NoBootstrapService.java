@@ -6,7 +6,10 @@ import io.github.kafkak3s.manifests.nodes.KafkaCluster;
 import io.github.kafkak3s.manifests.objects.Service;
 import java.util.List;
 
-/** KK5003: the headless Service of a quorum resolves to every pod, ready or not. */
+/**
+ * KK5003: reports a cluster whose only Service is headless. The quorum needs that Service to
+ * resolve to every pod, so clients also get pods that are not ready.
+ */
 public final class NoBootstrapService implements ClusterRule {
   @Override
   public void check(KafkaCluster cluster, Reporter reporter) {

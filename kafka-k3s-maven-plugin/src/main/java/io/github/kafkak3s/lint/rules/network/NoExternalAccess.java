@@ -10,7 +10,7 @@ import io.github.kafkak3s.manifests.nodes.KafkaNode;
 import io.github.kafkak3s.manifests.objects.Service;
 import java.util.List;
 
-/** KK5006: reports that only pods can connect to the brokers. */
+/** KK5006: reports brokers that are not reachable from outside the Kubernetes cluster. */
 public final class NoExternalAccess implements LintRule {
   @Override
   public void check(ManifestModel bundle, Reporter reporter) {
@@ -35,7 +35,7 @@ public final class NoExternalAccess implements LintRule {
     }
   }
 
-  /** Returns the Services that lead to the brokers of a cluster. */
+  /** Returns the Services that select the brokers of a cluster. */
   static List<Service> services(ManifestModel bundle, KafkaCluster cluster) {
     return cluster.brokers().stream()
         .map(KafkaNode::workload)

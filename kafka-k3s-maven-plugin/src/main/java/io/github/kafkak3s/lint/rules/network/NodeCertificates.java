@@ -19,12 +19,11 @@ import java.util.Set;
 import java.util.stream.Stream;
 import javax.security.auth.x500.X500Principal;
 
-/** The certificates of Kafka nodes that cert-manager issues for a bundle. */
+/** Finds the cert-manager Certificates in a bundle that belong to a Kafka node. */
 public final class NodeCertificates {
   /**
-   * The fields of {@code spec.subject} of a cert-manager Certificate and the attributes that they
-   * become, from the last in the name to the first: Go writes them the other way round
-   * ({@code pkix.Name}), and RFC 2253 once more.
+   * Maps the {@code spec.subject} fields of a cert-manager Certificate to X.500 attributes, in RFC
+   * 2253 order. That is the reverse of the order in which Go's {@code pkix.Name} encodes them.
    */
   private static final List<String[]> ATTRIBUTES = List.of(
       new String[] {"postalCodes", "2.5.4.17"},
@@ -38,8 +37,8 @@ public final class NodeCertificates {
   private NodeCertificates() {}
 
   /**
-   * Returns the server certificates that a Kafka node mounts: first that of a pod's own, then that
-   * whose key an option names.
+   * Returns the server certificates that a Kafka node mounts. Pod-specific certificates come first,
+   * followed by certificates that a keystore property refers to.
    */
   public static List<K8sObject> of(ManifestModel bundle, KafkaNode node) {
     if (bundle.set().ofKind("Certificate").isEmpty()) {
@@ -60,14 +59,17 @@ public final class NodeCertificates {
         .toList();
   }
 
-  /** Returns those whose keys the options of a node name. */
+  /** Returns the server certificates that a node's {@code ssl.keystore.*} properties refer to. */
   public static List<K8sObject> ofKeys(ManifestModel bundle, KafkaNode node) {
     return of(bundle, node).stream()
         .filter(certificate -> isOfKeys(node, secret(certificate)))
         .toList();
   }
 
-  /** CA and client certificates are not for listeners. */
+  /**
+   * Returns whether a listener can use a certificate, which excludes CA and client-only
+   * certificates.
+   */
   private static boolean isOfServer(K8sObject certificate) {
     Set<String> usages = new HashSet<>();
     for (YamlNode item : certificate.node().itemsAt("spec", "usages")) {
@@ -81,7 +83,7 @@ public final class NodeCertificates {
     return certificate.node().textAt("spec", "secretName");
   }
 
-  /** Returns whether an option for a key names a file of a Secret. */
+  /** Returns whether an {@code ssl.keystore.*} property refers to a file from the given Secret. */
   private static boolean isOfKeys(KafkaNode node, String secret) {
     return node.container().mounts().stream()
         .filter(mount -> SecretVolumes.names(node.workload(), mount.volume()).contains(secret))
@@ -92,7 +94,7 @@ public final class NodeCertificates {
                 raw -> raw.contains(mount.path() + "/") || raw.contains(":" + mount.path() + ":")));
   }
 
-  /** Returns the subject of a Certificate; empty where it cannot be read. */
+  /** Returns the subject of a Certificate, or empty if it cannot be parsed. */
   public static Optional<X500Principal> subject(K8sObject object) {
     YamlMap certificate = object.node();
     String literal = certificate.textAt("spec", "literalSubject");
@@ -121,7 +123,7 @@ public final class NodeCertificates {
     }
   }
 
-  /** Takes from a value what means something in a name (RFC 2253, 2.4). */
+  /** Escapes the characters that are special in a distinguished name (RFC 2253, section 2.4). */
   private static String escaped(String value) {
     String escaped = value.replaceAll("[,+\"\\\\<>;=]", "\\\\$0");
     return escaped.startsWith("#") || escaped.startsWith(" ") ? "\\" + escaped : escaped;

@@ -20,7 +20,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 
-/** KK5010: each broker needs a node port of its own, in the range of Kubernetes. */
+/** KK5010: checks that each broker has its own node port within the Kubernetes NodePort range. */
 public final class NodePortRange implements LintRule {
   private static final int MIN_PORT = 30000;
   private static final int MAX_PORT = 32767;
@@ -64,7 +64,10 @@ public final class NodePortRange implements LintRule {
     }
   }
 
-  /** Returns the external access to a listener if none of its node ports is the advertised one. */
+  /**
+   * Returns the external access to a listener if none of its node ports matches the advertised
+   * port.
+   */
   private static Optional<ExternalAccess> otherPort(
       NodeListener listener, int advertised, List<ExternalAccess> accesses) {
     Optional<ExternalAccess> other = Optional.empty();
@@ -81,7 +84,7 @@ public final class NodePortRange implements LintRule {
     return other;
   }
 
-  /** Returns whether Kubernetes allows a number for a node port by default. */
+  /** Returns whether a port is in the default NodePort range of Kubernetes. */
   static boolean isInRange(int port) {
     return port >= MIN_PORT && port <= MAX_PORT;
   }
@@ -106,7 +109,7 @@ public final class NodePortRange implements LintRule {
         .about(access.listener().name());
   }
 
-  /** A node port in a Service. */
+  /** The Service that uses a node port, and the source location of that port. */
   private record Taken(Service service, Place place) {}
 
   private static boolean isRejected(

@@ -8,7 +8,10 @@ import io.github.kafkak3s.manifests.objects.K8sObject;
 import io.github.kafkak3s.manifests.objects.Probe;
 import java.util.Optional;
 
-/** KK5008: with OrderedReady, the first pod waits for voters that are not created yet. */
+/**
+ * KK5008: reports a deadlock under {@code OrderedReady}, in which the first pod waits for voters
+ * whose pods are not yet created.
+ */
 public final class OrderedStart implements TemplateRule {
   private static final String FIELD = "podManagementPolicy";
 

@@ -6,7 +6,10 @@ import io.github.kafkak3s.manifests.nodes.KafkaNode;
 import io.github.kafkak3s.manifests.nodes.Readiness;
 import io.github.kafkak3s.manifests.objects.Service;
 
-/** KK5001: pods that need each other's DNS names to become ready, and get them only when ready. */
+/**
+ * KK5001: reports pods that need each other's DNS names to become ready, while their Service
+ * publishes those names only for ready pods.
+ */
 public final class PeersNotPublished implements TemplateRule {
   @Override
   public void check(KafkaNode node, Reporter reporter) {

@@ -12,9 +12,9 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * Pods that use the DNS of their node, which cannot resolve Services and pods: with
- * {@code dnsPolicy: Default}, or with {@code hostNetwork} unless the policy is
- * {@code ClusterFirstWithHostNet} (Kubernetes, "Pod's DNS Policy").
+ * Detects pods that use their node's DNS, which cannot resolve Services and pods. This happens with
+ * {@code dnsPolicy: Default}, and with {@code hostNetwork} unless the policy is {@code
+ * ClusterFirstWithHostNet} (Kubernetes, "Pod's DNS Policy").
  */
 final class PodDns {
   private PodDns() {}
@@ -34,7 +34,10 @@ final class PodDns {
     return usesNodeDns ? Optional.of(spec.at("hostNetwork")) : Optional.empty();
   }
 
-  /** Returns a host of a peer or of the own controller that only the cluster DNS resolves. */
+  /**
+   * Returns a voter or peer host name that the node needs and that only the cluster DNS can
+   * resolve.
+   */
   static Optional<String> needed(ManifestModel bundle, KafkaNode node) {
     List<String> hosts = new ArrayList<>();
     for (Voter voter : node.voterList()) {

@@ -15,7 +15,7 @@ import java.util.Optional;
 
 /** KK5019: cert-manager writes PKCS#1 keys by default, and Kafka reads only PKCS#8. */
 public final class PrivateKeyForm implements LintRule {
-  /** Words in scripts that convert a key or create a Java key store. */
+  /** Keywords that indicate that a script converts a key or creates a Java key store. */
   private static final List<String> CONVERTERS = List.of("pkcs8", "openssl", "keytool", "pkcs12");
 
   @Override
@@ -47,7 +47,7 @@ public final class PrivateKeyForm implements LintRule {
         && !certificate.node().textAt("spec", "privateKey", "algorithm").equals("Ed25519");
   }
 
-  /** Returns the option that makes a node read the key of a certificate as PEM. */
+  /** Returns the property that makes a node read a certificate's private key as PEM. */
   private static Optional<NodeOption> key(KafkaNode node, K8sObject certificate) {
     for (NodeOption fact : node.declared().all()) {
       if (isPem(node, fact.name())
@@ -72,7 +72,10 @@ public final class PrivateKeyForm implements LintRule {
                 .isPresent();
   }
 
-  /** Returns whether a file is from the certificate's Secret, or a copy by an init container. */
+  /**
+   * Returns whether a file comes from the certificate's Secret, or is on an emptyDir to which an
+   * init container may have copied it.
+   */
   private static boolean isOf(K8sObject certificate, KafkaNode node, String path) {
     Optional<YamlMap> volume = node.volumeAt(path);
     return volume.isPresent()

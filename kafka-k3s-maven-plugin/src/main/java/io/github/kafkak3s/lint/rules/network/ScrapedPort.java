@@ -14,13 +14,13 @@ import java.util.List;
 import java.util.Map;
 
 /**
- * A pod port that Prometheus scrapes: by a monitor of the Prometheus or VictoriaMetrics operator,
- * or by the annotations of Prometheus' example configuration.
+ * A pod port that Prometheus scrapes, as configured by a Prometheus or VictoriaMetrics operator
+ * monitor, or by {@code prometheus.io/} annotations.
  *
- * @param by the scraping object with its verb, for messages
- * @param place the scraping object
- * @param workload the pods
- * @param number the port
+ * @param by the message fragment that names the scraper, such as "PodMonitor kafka scrapes"
+ * @param place the source location of the object that configures the scrape
+ * @param workload the scraped workload
+ * @param number the port number
  */
 record ScrapedPort(String by, Place place, Workload workload, int number) {
   private static final String PREFIX = "prometheus.io/";
@@ -86,7 +86,8 @@ record ScrapedPort(String by, Place place, Workload workload, int number) {
   }
 
   /**
-   * Returns the container port of an endpoint, which names a port of the Service or of the pods.
+   * Returns the container port of a monitor endpoint, which refers to either a Service port or a
+   * pod port.
    */
   private static String target(Service service, YamlNode endpoint) {
     String name = endpoint.textAt("port");
@@ -107,7 +108,11 @@ record ScrapedPort(String by, Place place, Workload workload, int number) {
     return Selector.of(monitor.node().at("spec", "selector"));
   }
 
-  /** Without a port annotation, Prometheus scrapes all declared ports; used only if it is one. */
+  /**
+   * Adds the port that {@code prometheus.io/} annotations select. Without a port annotation
+   * Prometheus scrapes all declared ports; that case is handled only if exactly one port is
+   * declared.
+   */
   private static void annotated(
       Map<String, String> annotations,
       List<String> declared,

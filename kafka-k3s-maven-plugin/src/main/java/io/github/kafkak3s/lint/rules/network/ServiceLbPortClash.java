@@ -14,13 +14,15 @@ import java.util.List;
 import java.util.Map;
 
 /**
- * KK5009: ServiceLB opens each port of a LoadBalancer Service as a hostPort on every node (K3s page
- * "Networking Services").
+ * KK5009: reports port conflicts between LoadBalancer Services. ServiceLB opens each of their ports
+ * as a hostPort on every node (K3s documentation, "Networking Services").
  */
 public final class ServiceLbPortClash implements LintRule {
   private static final String POOL = "svccontroller.k3s.cattle.io/lbpool";
 
-  /** The ports in use on K3s nodes (K3s page "Requirements", inbound rules). */
+  /**
+   * Ports that are already in use on K3s nodes (K3s documentation, "Requirements", inbound rules).
+   */
   private static final Map<Integer, String> USED = Map.of(
       80, "Traefik",
       443, "Traefik",
@@ -30,7 +32,7 @@ public final class ServiceLbPortClash implements LintRule {
       6444, "the K3s agent",
       10250, "the kubelet");
 
-  /** Annotations of other load balancers. */
+  /** Annotation prefixes of load balancers other than ServiceLB. */
   private static final List<String> OTHER_ANNOTATIONS = List.of("""
       metallb.io/ metallb.universe.tf/ kube-vip.io/ io.cilium/ lbipam.cilium.io/ \
       service.beta.kubernetes.io/ cloud.google.com/ networking.gke.io/ \
@@ -69,7 +71,7 @@ public final class ServiceLbPortClash implements LintRule {
               .severity(isCertain(bundle) ? ERROR : WARNING)
               .help("set a different port for each Service and advertise it, or use type NodePort")
               .related(other.object().place(), "the first Service");
-          // ServiceLB may also start the Service of another program first.
+          // The start order is not fixed, so Kafka's Service may be the one that loses the port.
           if (bundle.kafkaWorkloads().stream().anyMatch(other::selects)) {
             report.affectsKafka();
           }
@@ -93,7 +95,10 @@ public final class ServiceLbPortClash implements LintRule {
     return written.isEmpty() ? "TCP" : written;
   }
 
-  /** Returns whether K3s' ServiceLB is in use: no other load balancer is declared. */
+  /**
+   * Returns whether the K3s ServiceLB is assumed to be in use, because no other load balancer is
+   * declared.
+   */
   private static boolean isServiceLb(ManifestModel bundle) {
     for (K8sObject object : bundle.set().objects()) {
       if (OTHER_GROUPS.contains(object.group())) {
@@ -103,7 +108,10 @@ public final class ServiceLbPortClash implements LintRule {
     return bundle.context().loadBalancer().orElse("servicelb").equals("servicelb");
   }
 
-  /** Returns whether ServiceLB is known to be in use; MetalLB is often installed apart. */
+  /**
+   * Returns whether ServiceLB is known to be in use. Otherwise MetalLB may be installed outside the
+   * bundle.
+   */
   private static boolean isCertain(ManifestModel bundle) {
     return bundle.context().isOurs() || bundle.context().loadBalancer().isPresent();
   }

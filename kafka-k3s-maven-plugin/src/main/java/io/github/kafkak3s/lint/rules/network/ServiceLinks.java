@@ -9,8 +9,8 @@ import io.github.kafkak3s.manifests.objects.Service;
 import java.util.Locale;
 
 /**
- * KK5004: Kubernetes would inject KAFKA_* variables for a Service of this name with a cluster IP.
- * For one that has it, KK4011 says what happens.
+ * KK5004: reports enabled Service links if a Service's name would produce KAFKA_* variables once it
+ * has a cluster IP. KK4011 covers Services that already have a cluster IP.
  */
 public final class ServiceLinks implements TemplateRule {
   @Override
@@ -43,7 +43,10 @@ public final class ServiceLinks implements TemplateRule {
     }
   }
 
-  /** Both images convert variables that start with {@code KAFKA_}. */
+  /**
+   * Returns whether a Service's variables would start with {@code KAFKA_}, which the Apache and
+   * Confluent images convert to properties.
+   */
   private static boolean isPrefix(String service) {
     return service.equals("kafka") || service.startsWith("kafka-");
   }

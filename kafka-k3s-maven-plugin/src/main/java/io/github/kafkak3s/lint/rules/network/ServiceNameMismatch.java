@@ -19,7 +19,10 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 
-/** KK5016: pods have DNS names only below the headless Service in serviceName. */
+/**
+ * KK5016: checks the {@code serviceName} of a StatefulSet. Pods get DNS names only under the
+ * headless Service that it names.
+ */
 public final class ServiceNameMismatch implements LintRule {
   private static final String FIELD = "serviceName";
   private static final String SET =
@@ -50,7 +53,10 @@ public final class ServiceNameMismatch implements LintRule {
     }
   }
 
-  /** Returns whether it has reported something. */
+  /**
+   * Checks that a pod's DNS name resolves through a headless Service. Returns whether a finding was
+   * reported.
+   */
   private static boolean check(
       ManifestModel bundle, Workload workload, ResolvedHost host, Reporter reporter) {
     String name = workload.subdomain();
@@ -100,7 +106,10 @@ public final class ServiceNameMismatch implements LintRule {
     return true;
   }
 
-  /** Kafka starts unless it needs the names of the pods for its quorum. */
+  /**
+   * Returns the impact of unresolvable pod names. Kafka still starts unless its quorum depends on
+   * them.
+   */
   private static Impact impact(ManifestModel bundle, Workload workload) {
     KafkaCluster cluster = bundle.clusterOf(bundle.nodesOf(workload).get(0)).orElseThrow();
     boolean isOfQuorum = cluster.voterList().stream()
@@ -112,7 +121,10 @@ public final class ServiceNameMismatch implements LintRule {
         : cluster.brokers().size() > 1 ? Impact.CANNOT_REPLICATE : Impact.CANNOT_SERVE;
   }
 
-  /** Returns what is known of the hosts by which clients, brokers and controllers find the pods. */
+  /**
+   * Resolves the advertised hosts and voter hosts through which clients, brokers and controllers
+   * reach the pods.
+   */
   private static List<ResolvedHost> hosts(ManifestModel bundle, List<KafkaNode> nodes) {
     List<ResolvedHost> hosts = new ArrayList<>();
     for (KafkaNode node : nodes) {
@@ -124,7 +136,7 @@ public final class ServiceNameMismatch implements LintRule {
     }
     KafkaCluster cluster = bundle.clusterOf(nodes.get(0)).orElseThrow();
     Set<Voter> voters = new LinkedHashSet<>(cluster.voterList());
-    // Brokers may have another list than the controllers.
+    // Brokers may have a different voter list than the controllers.
     for (KafkaNode node : cluster.nodes()) {
       voters.addAll(node.voterList());
     }
@@ -134,7 +146,7 @@ public final class ServiceNameMismatch implements LintRule {
     return hosts;
   }
 
-  /** Returns whether a host is the DNS name of one of the workload's pods below a Service. */
+  /** Returns whether a host has the form {@code pod.service} for a pod of the workload. */
   private static boolean isOfPod(ResolvedHost host, Workload workload) {
     return switch (host.kind()) {
       case POD, NO_SERVICE, BELOW_OTHER_SERVICE -> host.pod().isPresent() && host.means(workload);
@@ -142,7 +154,10 @@ public final class ServiceNameMismatch implements LintRule {
     };
   }
 
-  /** Returns whether other pods need a name for the pods of a workload, and there is none. */
+  /**
+   * Returns whether other pods need to reach the workload's pods by name, but no DNS names exist
+   * for them.
+   */
   private static boolean hasNoNames(ManifestModel bundle, Workload workload) {
     boolean isFound = bundle.servicesOf(workload).stream()
         .anyMatch(service -> workload.replicas() == 1 || service.selector().selectsSinglePods());

@@ -10,7 +10,10 @@ import java.util.HashMap;
 import java.util.Locale;
 import java.util.Map;
 
-/** KK5011: a client must connect to the leader of its partition, not to any broker. */
+/**
+ * KK5011: reports brokers that advertise the same address. A client must be able to reach the
+ * specific broker that leads a partition.
+ */
 public final class SharedExternalAddress implements ClusterRule {
   @Override
   public void check(KafkaCluster cluster, Reporter reporter) {

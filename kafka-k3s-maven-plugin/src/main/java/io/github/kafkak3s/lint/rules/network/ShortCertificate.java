@@ -11,7 +11,8 @@ import io.github.kafkak3s.manifests.objects.K8sObject;
 import java.util.OptionalLong;
 
 /**
- * KK5020: Kafka reads its certificate at startup, so pods must restart before the old one expires.
+ * KK5020: reports short-lived certificates. Kafka reads its certificate only at startup, so the
+ * pods must restart before the old certificate expires.
  */
 public final class ShortCertificate implements LintRule {
   private static final long DAY = 24 * 3600;
@@ -19,7 +20,10 @@ public final class ShortCertificate implements LintRule {
   /** Kafka has a new release every four months, and each upgrade restarts the pods. */
   private static final long MIN_OVERLAP = 120 * DAY;
 
-  /** cert-manager's default: 90 days, renewed when a third of it is left. */
+  /**
+   * The default certificate lifetime in cert-manager, which renews a certificate when a third of
+   * its lifetime remains.
+   */
   private static final long DEFAULT_DURATION = 90 * DAY;
 
   @Override

@@ -5,7 +5,10 @@ import io.github.kafkak3s.lint.Reporter;
 import io.github.kafkak3s.lint.TemplateRule;
 import io.github.kafkak3s.manifests.nodes.KafkaNode;
 
-/** KK5007: Services and probes have to repeat the number of an unnamed port. */
+/**
+ * KK5007: reports unnamed container ports, which force Services and probes to repeat the port
+ * number.
+ */
 public final class UnnamedPorts implements TemplateRule {
   @Override
   public void check(KafkaNode node, Reporter reporter) {

@@ -24,16 +24,22 @@ import io.github.kafkak3s.manifests.objects.Workload;
 import java.util.List;
 import java.util.Optional;
 
-/** KK5002: clients and brokers connect to the advertised host, which must resolve for them. */
+/** KK5002: reports advertised hosts that clients or other brokers cannot resolve or connect to. */
 public final class UnresolvableAdvertisedHost implements LintRule {
   private static final String ANY = "0.0.0.0";
   private static final String EXITS =
       "Kafka exits: advertised.listeners cannot use the nonroutable meta-address " + ANY;
 
-  /** Part of a fault that something outside of the bundle may mend. */
+  /**
+   * Message fragment for a Service in another namespace. This case is only a warning, because an
+   * object outside the bundle may provide the name.
+   */
   private static final String ELSEWHERE = " is only in namespace ";
 
-  /** Words in brackets, which Kafka drops, or in capitals: {@code [node-ip]}, {@code NODE-IP}. */
+  /**
+   * Matches a placeholder host in brackets (which Kafka strips) or in capitals, such as {@code
+   * [node-ip]} or {@code NODE-IP}.
+   */
   private static final String TO_FILL_IN = "\\[[A-Za-z-]+]|[A-Z-]+-(?:IP|ADDRESS|HOSTNAME)";
 
   private static final String IN_POD = "to which only clients in the pod can connect";
@@ -149,7 +155,10 @@ public final class UnresolvableAdvertisedHost implements LintRule {
         && node.workload().containers().size() == 1;
   }
 
-  /** Without {@code advertised.listeners}, Kafka advertises what it listens on. */
+  /**
+   * Checks a listener that has no advertised host. Without {@code advertised.listeners}, Kafka
+   * advertises the values of {@code listeners}.
+   */
   private static void undeclared(
       ManifestModel bundle, KafkaNode node, NodeListener listener, Reporter reporter) {
     boolean isUnset = node.declared().lacks("advertised.listeners")
@@ -179,7 +188,10 @@ public final class UnresolvableAdvertisedHost implements LintRule {
         .help(help(bundle, node, listener));
   }
 
-  /** Returns whether the host name of a pod is known to the pod alone. */
+  /**
+   * Returns whether a pod's host name has no DNS record, so that only the pod itself can resolve
+   * it.
+   */
   private static boolean hasNoName(Workload workload) {
     YamlMap pod = workload.podSpec();
     return !workload.object().is("StatefulSet")
@@ -188,7 +200,7 @@ public final class UnresolvableAdvertisedHost implements LintRule {
         && !workload.isOnHostNetwork();
   }
 
-  /** Returns the name and port of a Service that leads to a listener. */
+  /** Returns the name and port of a Service that routes to a listener. */
   private static Optional<String> served(
       ManifestModel bundle, KafkaNode node, NodeListener listener) {
     for (Service service : bundle.services()) {
@@ -201,13 +213,19 @@ public final class UnresolvableAdvertisedHost implements LintRule {
     return Optional.empty();
   }
 
-  /** Returns whether external clients have access to a listener; KK5017 is about their names. */
+  /**
+   * Returns whether a listener is exposed to external clients. KK5017 checks the advertised names
+   * of such listeners.
+   */
   private static boolean isExposed(ManifestModel bundle, KafkaNode node, NodeListener listener) {
     return ExternalAccessMismatch.forClients(bundle, Route.all(bundle), node).stream()
         .anyMatch(access -> access.listener().equals(listener));
   }
 
-  /** Returns what to advertise: only a single broker can be known by the name of a Service. */
+  /**
+   * Returns help text that recommends an address to advertise. A Service name works only if the
+   * Service selects a single broker.
+   */
   private static String help(ManifestModel bundle, KafkaNode node, NodeListener listener) {
     boolean hasNames = !node.workload().subdomain().isEmpty();
     if (!node.mayBeBetweenNodes(listener) && isExposed(bundle, node, listener)) {
@@ -221,7 +239,8 @@ public final class UnresolvableAdvertisedHost implements LintRule {
   }
 
   /**
-   * Returns whether a name that a listener binds to has the address of a Service, not the pod's.
+   * Returns whether a listener's bind host resolves to the cluster IP of a Service instead of the
+   * pod's IP.
    */
   private static boolean isOfService(ManifestModel bundle, KafkaNode node, String host) {
     ResolvedHost target = bundle.dns().resolve(host, node.pod());
@@ -240,8 +259,9 @@ public final class UnresolvableAdvertisedHost implements LintRule {
   }
 
   /**
-   * Returns the host that others connect to; empty where none is advertised, or nobody asks: the
-   * controllers of a static quorum are known by {@code controller.quorum.voters}.
+   * Returns the advertised host of a listener, or an empty string if it is not advertised or not
+   * used. In a static quorum, controllers are reached through {@code controller.quorum.voters}
+   * instead.
    */
   private static String advertisedHost(KafkaNode node, NodeListener listener) {
     String host = listener.advertised().map(ListenerAddress::host).orElse("");
@@ -294,14 +314,18 @@ public final class UnresolvableAdvertisedHost implements LintRule {
     };
   }
 
-  /** Returns whether it is a text to fill in; no host name has an underscore (RFC 952 and 1123). */
+  /**
+   * Returns whether a host looks like a placeholder. Valid host names contain no underscores (RFC
+   * 952 and 1123).
+   */
   private static boolean isPlaceholder(String host) {
     return host.indexOf('_') >= 0 || Placeholder.is(host.replace('.', '-'));
   }
 
   private static String loopback(ManifestModel bundle, KafkaNode node, NodeListener listener) {
     boolean isServed = served(bundle, node, listener).isPresent();
-    // A listener that brokers do not use may have a port of a developer's computer for each pod.
+    // A listener that other brokers do not use may have a separate forwarded localhost port for
+    // each pod.
     boolean isShared = hasPeers(bundle, node)
         && !isReached(bundle, node, listener)
         && bundle.clusterOf(node).orElseThrow().brokers().stream()
@@ -318,8 +342,9 @@ public final class UnresolvableAdvertisedHost implements LintRule {
   }
 
   /**
-   * A name that the bundle does not know cannot be a host of the local network if no external
-   * access leads to the listener. It is often the name of a Docker container.
+   * Describes the problem with a host name that the bundle does not define, or returns an empty
+   * string. If the listener has no external access, the name cannot be a host on the local network;
+   * it is often a leftover Docker container name.
    */
   private static String unknown(
       ManifestModel bundle, KafkaNode node, NodeListener listener, String host) {
@@ -346,7 +371,7 @@ public final class UnresolvableAdvertisedHost implements LintRule {
         : "";
   }
 
-  /** Returns whether anything leads to a listener from outside of the Kubernetes cluster. */
+  /** Returns whether a listener is reachable from outside the Kubernetes cluster in any way. */
   private static boolean isReached(ManifestModel bundle, KafkaNode node, NodeListener listener) {
     return ExternalAccess.to(bundle, Route.all(bundle), node).stream()
         .anyMatch(access -> access.listener().equals(listener));

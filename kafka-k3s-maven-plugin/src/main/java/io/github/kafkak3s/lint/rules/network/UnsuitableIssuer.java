@@ -11,11 +11,11 @@ import io.github.kafkak3s.manifests.nodes.NodeListener;
 import io.github.kafkak3s.manifests.objects.K8sObject;
 import java.util.Optional;
 
-/** The types of cert-manager's issuers that cannot sign the certificate of a cluster's nodes. */
+/** The cert-manager issuer types that are unsuitable for the certificates of Kafka nodes. */
 enum UnsuitableIssuer {
-  /** A public authority, which wants a proof in public DNS or at a public address. */
+  /** A public CA, which requires domain validation through public DNS or a public address. */
   ACME("acme", "it signs no names of the cluster"),
-  /** Without an authority. */
+  /** A self-signed issuer, which has no CA that the nodes could share. */
   SELF_SIGNED(
       "selfSigned",
       "each certificate is an authority of its own, so after a renewal the first pod that restarts"
@@ -31,7 +31,7 @@ enum UnsuitableIssuer {
     this.reason = reason;
   }
 
-  /** Reports a certificate of a node whose issuer is in the bundle and cannot sign it. */
+  /** Reports a node's certificate if its issuer is in the bundle and is of an unsuitable type. */
   static void check(
       K8sObject certificate, KafkaNode node, ManifestModel bundle, Reporter reporter) {
     Optional<K8sObject> issuer = issuer(certificate, bundle);
@@ -72,7 +72,10 @@ enum UnsuitableIssuer {
         .findFirst();
   }
 
-  /** A public authority signs names in public DNS, as those of external listeners. */
+  /**
+   * Returns whether this issuer type is a problem for the certificate. ACME is a problem only for
+   * cluster-internal names, since it can sign the public names of external listeners.
+   */
   private boolean isAsked(K8sObject certificate) {
     return this != ACME
         || certificate.node().itemsAt("spec", "dnsNames").stream()

@@ -6,7 +6,7 @@ import io.github.kafkak3s.manifests.nodes.KafkaCluster;
 import io.github.kafkak3s.manifests.nodes.KafkaNode;
 import io.github.kafkak3s.manifests.nodes.Options;
 
-/** KK3013: brokers create topics automatically, with default settings. */
+/** KK3013: reports brokers that create topics automatically with default settings. */
 public final class AutoCreateTopics implements ClusterRule {
   private static final String OPTION = "auto.create.topics.enable";
 

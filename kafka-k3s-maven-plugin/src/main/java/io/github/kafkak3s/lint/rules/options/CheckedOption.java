@@ -15,14 +15,15 @@ import java.util.List;
 import java.util.Map;
 
 /**
- * An option that a node's release does not simply accept.
+ * A config property that a node's Kafka release does not read, for example because it is unknown,
+ * removed or misplaced.
  *
- * @param node the first node of its workload
- * @param fact the option
- * @param status its status in that release
+ * @param node the first Kafka node of the workload that sets the property
+ * @param fact the property as it is set
+ * @param status the status of the property in that release
  */
 record CheckedOption(KafkaNode node, NodeOption fact, OptionStatus status) {
-  /** Returns the options that are not options of a broker in the node's release. */
+  /** Returns the properties that are not valid broker properties in their node's Kafka release. */
   static List<CheckedOption> unknown(ManifestModel bundle) {
     List<CheckedOption> judged = new ArrayList<>();
     for (KafkaNode node : bundle.firstNodes()) {
@@ -32,13 +33,13 @@ record CheckedOption(KafkaNode node, NodeOption fact, OptionStatus status) {
       OptionCatalogue catalogue = node.declared().catalogue();
       Map<String, String> file = written(node);
       for (NodeOption fact : node.declared().all()) {
-        // An empty variable only removes what a Service or the image would set.
-        // Only an unknown image itself defines how it reads its variables.
+        // Skip empty variables, which only clear a value that a Service or the image would set.
+        // Also skip the variables of unknown images, which may map them in any way.
         boolean isNone = fact.isOfVariable()
             && (!node.image().isKnown() || fact.value().filter(String::isBlank).isPresent());
         if (fact.isWritten() && !isNone) {
           OptionStatus status = catalogue.status(OptionKind.BROKER, fact.name(), file);
-          // What was removed in 3.0 works in an image before it.
+          // Properties that were removed in 3.0 still work in older images.
           boolean isThere = status.isRead()
               || status.status() == Status.REMOVED && node.isBefore(Threshold.OLDEST_REMOVALS);
           if (!isThere) {
@@ -50,7 +51,10 @@ record CheckedOption(KafkaNode node, NodeOption fact, OptionStatus status) {
     return judged;
   }
 
-  /** Returns whether an option does anything in the node's release: KK3008 reports the others. */
+  /**
+   * Returns whether the node's Kafka release reads a property. KK3008 reports properties that it
+   * does not read.
+   */
   static boolean isOption(KafkaNode node, String name) {
     OptionCatalogue catalogue = node.declared().catalogue();
     return catalogue.status(OptionKind.BROKER, name, written(node)).isRead();
@@ -62,7 +66,7 @@ record CheckedOption(KafkaNode node, NodeOption fact, OptionStatus status) {
     return written;
   }
 
-  /** Reports it with the message of its status. */
+  /** Reports the property, using the message and help text of its status. */
   Reporter.FindingBuilder report(Reporter reporter) {
     Reporter.FindingBuilder report =
         reporter.at(fact.keyPlace(), status.message()).about(fact.name()).help(status.help());

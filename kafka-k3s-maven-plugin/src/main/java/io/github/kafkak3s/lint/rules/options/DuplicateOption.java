@@ -18,7 +18,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 
-/** KK3012: an option that is set twice. */
+/** KK3012: reports a property that is set twice. */
 public final class DuplicateOption implements NodeRule {
   private static final List<Unit> UNITS = List.of(
       new Unit("log.retention.ms", "log.retention.minutes", 60_000),
@@ -26,7 +26,10 @@ public final class DuplicateOption implements NodeRule {
       new Unit("log.retention.minutes", "log.retention.hours", 60),
       new Unit("log.roll.ms", "log.roll.hours", 3_600_000));
 
-  /** A time in two units, of which the smaller one counts. */
+  /**
+   * Two properties that set the same duration in different units. The property with the smaller
+   * unit takes precedence.
+   */
   private record Unit(String counts, String larger, double times) {
     boolean isOther(Options options) {
       Optional<Long> time = options.number(counts);
@@ -75,7 +78,10 @@ public final class DuplicateOption implements NodeRule {
     }
   }
 
-  /** Bitnami's image takes some options by a short name too, which wins. */
+  /**
+   * Reports two Bitnami variables that set the same property to different values. The image accepts
+   * a short name for some properties, and the short name wins.
+   */
   private static void twoVariables(KafkaNode node, Reporter reporter) {
     for (Variable variable : node.environment().all()) {
       node.image()
@@ -102,7 +108,7 @@ public final class DuplicateOption implements NodeRule {
       return;
     }
     boolean isId = counts.equals("node.id");
-    // The alias may have the same value in all pods, and equal the id of only one.
+    // Compare in every pod: a constant broker.id may match the node.id of only one pod.
     boolean differs = reporter.bundle().nodesOf(node.workload()).stream()
         .anyMatch(
             each -> differ(each.declared().explicit(counts), each.declared().explicit(alias)));

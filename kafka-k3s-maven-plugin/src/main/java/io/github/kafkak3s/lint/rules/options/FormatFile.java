@@ -14,8 +14,8 @@ import java.util.Locale;
 import java.util.Optional;
 
 /**
- * Checks the properties file that only {@code kafka-storage format} reads. It validates the file
- * like a broker does (tested with 3.9.2 and 4.3.1).
+ * Checks a properties file that only {@code kafka-storage format} reads. That tool validates the
+ * file just as a broker does (tested with 3.9.2 and 4.3.1).
  */
 record FormatFile(Options options, Reporter reporter) {
   private static final String NAMES = "controller.listener.names";
@@ -58,7 +58,10 @@ record FormatFile(Options options, Reporter reporter) {
     }
   }
 
-  /** Without {@code advertised.listeners}, Kafka advertises {@code listeners}. */
+  /**
+   * Reports a listener that is advertised as 0.0.0.0. Without {@code advertised.listeners}, Kafka
+   * advertises the values of {@code listeners}.
+   */
   private void wildcard(boolean isBroker, boolean isControllerToo) {
     Optional<NodeOption> advertised = options.explicit("advertised.listeners");
     List<String> named =

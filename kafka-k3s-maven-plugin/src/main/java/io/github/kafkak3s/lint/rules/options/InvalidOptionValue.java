@@ -16,9 +16,12 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 
-/** KK3009: a value that Kafka's definition of the option rejects. */
+/** KK3009: reports a property value that Kafka's config definition rejects. */
 public final class InvalidOptionValue implements LintRule {
-  /** The form of each entry of the lists of addresses that Kafka parses after their definition. */
+  /**
+   * The expected entry format of each property that holds a list of addresses. Kafka parses these
+   * lists after its generic config validation.
+   */
   private static final Map<String, String> ADDRESSES = Map.of(
       "listeners",
       "NAME://host:port",
@@ -84,7 +87,10 @@ public final class InvalidOptionValue implements LintRule {
         : PluggableClasses.problem(setting.name(), setting.value().get(), node.release());
   }
 
-  /** Entries with an unknown part are left out, and those with a variable, which are KK3001. */
+  /**
+   * Returns an error message for the first malformed address in a list. Skips entries that are
+   * partly unknown, and values with a placeholder, which KK3001 reports.
+   */
   private static Optional<String> badAddress(NodeOption setting) {
     String form = ADDRESSES.get(setting.name());
     if (form == null

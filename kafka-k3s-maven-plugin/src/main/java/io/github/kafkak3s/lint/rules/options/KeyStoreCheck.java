@@ -10,8 +10,9 @@ import java.util.Optional;
 import java.util.regex.Pattern;
 
 /**
- * The type of a key store. Kafka assumes JKS if {@code ssl.keystore.type} is not set, and requires
- * a password for every type except PEM (its {@code DefaultSslEngineFactory}).
+ * Checks the key store type and password of TLS listeners. Kafka assumes JKS if {@code
+ * ssl.keystore.type} is not set, and requires a password for every type except PEM (see {@code
+ * DefaultSslEngineFactory}).
  */
 record KeyStoreCheck(KafkaNode node, Reporter reporter) {
   private static final String LOCATION = "ssl.keystore.location";
@@ -62,7 +63,10 @@ record KeyStoreCheck(KafkaNode node, Reporter reporter) {
     return true;
   }
 
-  /** cert-manager writes only certificates to tls.crt. */
+  /**
+   * Reports a PEM key store that points to cert-manager's tls.crt, which contains certificates but
+   * no private key. Returns whether a finding was reported.
+   */
   private boolean isWithoutKey(NodeListener listener, NodeOption location, String path) {
     String secret =
         node.volumeAt(path).map(volume -> volume.textAt("secret", "secretName")).orElse("");

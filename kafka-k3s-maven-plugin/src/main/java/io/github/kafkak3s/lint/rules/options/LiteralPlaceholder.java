@@ -21,11 +21,13 @@ import java.util.Optional;
 import java.util.Set;
 
 /**
- * KK3001: a placeholder that neither Kafka nor Kubernetes expands. A warning where a tool such as
- * {@code envsubst} may fill it in before the manifests are applied.
+ * KK3001: reports a placeholder that neither Kafka nor Kubernetes expands. The finding is only a
+ * warning if a tool such as {@code envsubst} may fill it in before the manifests are applied.
  */
 public final class LiteralPlaceholder implements NodeRule {
-  /** Options that differ between pods, so that no text for all of them is right. */
+  /**
+   * Properties that need a different value in each pod, so no single substitution can be correct.
+   */
   private static final Set<String> OF_ONE_POD =
       Set.of("node.id", "broker.id", "advertised.listeners");
 
@@ -82,7 +84,10 @@ public final class LiteralPlaceholder implements NodeRule {
     return Optional.empty();
   }
 
-  /** No shell expands a command substitution in a variable of the image's own entrypoint. */
+  /**
+   * Returns the first {@code $(…)} command substitution in a variable's value. The image's
+   * entrypoint does not pass values through a shell, so it is never expanded.
+   */
   private static Optional<Reference> shellCommand(String text) {
     return Placeholders.in(text).stream()
         .filter(reference -> reference.text().startsWith("$("))
@@ -98,8 +103,9 @@ public final class LiteralPlaceholder implements NodeRule {
   }
 
   /**
-   * Returns whether nobody can fill it in before: only the pod has the variable, or each pod needs
-   * another value. Tools know <code>${NAME}</code> and <code>{{ NAME }}</code>, and no provider.
+   * Returns whether no tool can fill in the placeholder before the manifests are applied, because
+   * the variable exists only in the pod or each pod needs a different value. Such tools handle
+   * <code>${NAME}</code> and <code>{{ NAME }}</code>, but not config provider references.
    */
   private static boolean isCertain(
       Reference reference, String option, String text, KafkaNode node, Reporter reporter) {

@@ -13,7 +13,10 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 
-/** The login modules of SASL listeners: in an option, or in the JVM's JAAS file. */
+/**
+ * Checks the JAAS login modules of SASL listeners, which are configured in a property or in the
+ * JVM's JAAS file.
+ */
 record LoginCheck(KafkaNode node, Reporter reporter) {
   private static final String LOGIN_FILE = "java.security.auth.login.config";
   private static final String LISTENERS = "listeners";
@@ -108,8 +111,8 @@ record LoginCheck(KafkaNode node, Reporter reporter) {
   }
 
   /**
-   * Returns whether a variable names a JAAS file, or may: its value is unknown and contains JVM
-   * options.
+   * Returns whether the JVM may have a JAAS file, because a variable either names one or holds JVM
+   * options with an unknown value.
    */
   private boolean mayHaveFile() {
     for (Variable variable : node.environment().all()) {

@@ -11,7 +11,10 @@ import io.github.kafkak3s.manifests.nodes.KafkaNode;
 import io.github.kafkak3s.manifests.start.KafkaStart;
 import java.util.stream.Stream;
 
-/** KK3003: node.id is not set, or only by its old name, broker.id. */
+/**
+ * KK3003: reports a {@code node.id} that is missing or set only under its old name, {@code
+ * broker.id}.
+ */
 public final class MissingNodeId implements NodeRule {
   @Override
   public void check(KafkaNode node, Reporter reporter) {

@@ -7,7 +7,7 @@ import io.github.kafkak3s.manifests.nodes.KafkaNode;
 import io.github.kafkak3s.manifests.nodes.Options;
 import java.util.List;
 
-/** KK3002: KRaft options without process.roles. */
+/** KK3002: reports KRaft properties that are set without {@code process.roles}. */
 public final class MissingProcessRoles implements NodeRule {
   private static final List<String> KRAFT = List.of(
       "controller.quorum.voters",

@@ -5,7 +5,7 @@ import io.github.kafkak3s.lint.Reporter;
 import io.github.kafkak3s.manifests.nodes.KafkaCluster;
 import io.github.kafkak3s.manifests.nodes.KafkaNode;
 
-/** KK3007: neither the brokers nor the bundle create topics. */
+/** KK3007: reports a cluster in which neither the brokers nor any manifest creates topics. */
 public final class NoTopics implements ClusterRule {
   private static final String OPTION = "auto.create.topics.enable";
 

@@ -6,7 +6,9 @@ import io.github.kafkak3s.lint.Reporter;
 import io.github.kafkak3s.manifests.ManifestModel;
 import java.util.Set;
 
-/** KK3011: an option of topics, groups, clients or logging on a node. */
+/**
+ * KK3011: reports a topic, group, client or logging property in the configuration of a Kafka node.
+ */
 public final class OptionOutOfPlace implements LintRule {
   private static final Set<String> CONFLUENT_SERVER =
       Set.of("confluentinc/cp-server", "confluentinc/cp-enterprise-kafka");

@@ -9,7 +9,7 @@ import io.github.kafkak3s.manifests.nodes.Options;
 import java.util.List;
 import java.util.stream.Collectors;
 
-/** KK3020: a combination of options that Kafka rejects at startup. */
+/** KK3020: reports a combination of properties that Kafka rejects at startup. */
 public final class RefusedAtStart implements TemplateRule {
   @Override
   public void check(KafkaNode node, Reporter reporter) {

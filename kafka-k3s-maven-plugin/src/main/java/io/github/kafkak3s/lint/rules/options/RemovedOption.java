@@ -6,7 +6,7 @@ import io.github.kafkak3s.lint.LintRule;
 import io.github.kafkak3s.lint.Reporter;
 import io.github.kafkak3s.manifests.ManifestModel;
 
-/** KK3010: an option that this release removed; Kafka silently ignores it. */
+/** KK3010: reports a property that the Kafka release has removed and silently ignores. */
 public final class RemovedOption implements LintRule {
   @Override
   public void check(ManifestModel bundle, Reporter reporter) {
@@ -14,13 +14,13 @@ public final class RemovedOption implements LintRule {
       Status status = option.status().status();
       boolean isZooKeeper = option.node().isZooKeeper();
       if (isZooKeeper && option.node().release().has(Threshold.KRAFT_ONLY)) {
-        continue; // KK3019: it does not start at all.
+        continue; // KK3019 reports that this node does not start at all.
       }
       if (status == Status.REMOVED || status == Status.WITHOUT_EFFECT && !isZooKeeper) {
         boolean isLost = option.status().fix().isEmpty();
         Reporter.FindingBuilder report = option.report(reporter);
         if (option.fact().isOfVariable() && option.fact().name().equals("port")) {
-          // Without this line, a Service named kafka would set the variable.
+          // If the variable were simply removed, a Service named kafka would inject it again.
           report.help("use listeners, and set enableServiceLinks: false in the pod template");
         }
         (isLost ? report.latent() : report).consequence("Kafka ignores it");

@@ -8,7 +8,9 @@ import io.github.kafkak3s.manifests.nodes.KafkaNode;
 import io.github.kafkak3s.manifests.nodes.Options;
 import java.util.List;
 
-/** KK3017: the largest message does not fit into a request or a fetch. */
+/**
+ * KK3017: reports a {@code message.max.bytes} that exceeds the maximum size of a request or fetch.
+ */
 public final class SizeChain implements NodeRule {
   private static final String MESSAGE = "message.max.bytes";
 
@@ -31,12 +33,16 @@ public final class SizeChain implements NodeRule {
     }
   }
 
-  /** Returns whether a limit is below the message size, and one of them is set. */
+  /**
+   * Returns whether a limit is below {@code message.max.bytes} and at least one of the two is set
+   * explicitly.
+   */
   private static boolean isBelow(String limit, Options options) {
     boolean isWritten = options.firstExplicit(List.of(limit, MESSAGE)).isPresent();
     long message = options.number(MESSAGE).orElse(0L);
     long max = options.number(limit).orElse(Long.MAX_VALUE);
-    // By default a replica fetches 12 bytes less than the largest message.
+    // Allow some slack: with the defaults, the replica fetch size is 12 bytes below the message
+    // limit.
     return isWritten && message - 64 > max;
   }
 

@@ -11,20 +11,25 @@ import java.util.Optional;
 import java.util.Set;
 
 /**
- * Variables that are not options: Kafka's start scripts and the images' entrypoints read them. From
- * their public sources.
+ * Environment variables that Kafka's start scripts and the image entrypoints read, and that are not
+ * Kafka properties. Based on the published sources of those scripts.
  */
 final class StartVariables {
   private static final String PREFIX = "KAFKA_";
 
-  /** Variables that also become an option, which Kafka ignores. */
+  /**
+   * Variables that a script reads and that the image also converts to a property, which Kafka
+   * ignores.
+   */
   private static final Set<String> READ = Set.of("""
       KAFKA_DEBUG KAFKA_HOME KAFKA_JMX_HOSTNAME KAFKA_JMX_PORT KAFKA_SSL_KEY_CREDENTIALS \
       KAFKA_SSL_KEYSTORE_CREDENTIALS KAFKA_SSL_KEYSTORE_FILENAME KAFKA_SSL_TRUSTSTORE_CREDENTIALS \
       KAFKA_SSL_TRUSTSTORE_FILENAME \
       """.split(" "));
 
-  /** Common mistakes for their names, without the prefix. */
+  /**
+   * Maps common wrong variable names, without the {@code KAFKA_} prefix, to the intended variable.
+   */
   private static final Map<String, String> INTENDED = Map.ofEntries(
       Map.entry("CLUSTER_ID", "CLUSTER_ID"),
       Map.entry("CLUSTER_UUID", "CLUSTER_ID"),
@@ -59,7 +64,7 @@ final class StartVariables {
     return READ.contains(variable) || used.contains(variable);
   }
 
-  /** Returns the help for a variable that becomes an unknown option. */
+  /** Returns help text for a variable that the image converts to an unknown property. */
   static String help(KafkaNode node, String variable) {
     String intended = variable.startsWith(PREFIX) && node.image() != KafkaImage.BITNAMI
         ? INTENDED.get(variable.substring(PREFIX.length()))

@@ -9,7 +9,7 @@ import io.github.kafkak3s.manifests.nodes.KafkaNode;
 import io.github.kafkak3s.manifests.nodes.NodeOption;
 import java.util.List;
 
-/** KK3004: the disk of a KRaft node is never formatted. */
+/** KK3004: reports a KRaft node whose log directories are never formatted. */
 public final class StorageNeverFormatted implements NodeRule {
   @Override
   public void check(KafkaNode node, Reporter reporter) {
@@ -37,7 +37,10 @@ public final class StorageNeverFormatted implements NodeRule {
     }
   }
 
-  /** The configuration file in apache/kafka has its log directory below /tmp. */
+  /**
+   * Returns whether a script formats the storage with the stock config file of apache/kafka. That
+   * file's log directory is under /tmp, so the real log directories stay unformatted.
+   */
   private static boolean isByStockFile(KafkaNode node) {
     List<String> words = node.format().arguments();
     String path = "";

@@ -12,8 +12,8 @@ import java.util.Optional;
 import java.util.stream.Collectors;
 
 /**
- * The options that tiered storage (KIP-405) requires. Kafka does not validate them with the others:
- * {@code RemoteLogManager} fails when the broker creates it.
+ * Checks the properties that tiered storage (KIP-405) requires. Kafka's config validation does not
+ * cover them; instead, {@code RemoteLogManager} fails when the broker creates it.
  */
 final class TieredStorage {
   private static final String ENABLE = "remote.log.storage.system.enable";
@@ -25,7 +25,7 @@ final class TieredStorage {
 
   private TieredStorage() {}
 
-  /** Reports what keeps the broker from starting, where that is certain. */
+  /** Reports tiered storage settings that are certain to prevent the broker from starting. */
   static void check(KafkaNode node, Reporter reporter) {
     Options options = node.declared();
     Optional<NodeOption> enable = enabled(node);
@@ -55,7 +55,10 @@ final class TieredStorage {
     }
   }
 
-  /** Reports that the brokers are too few for the topic of Kafka's metadata manager. */
+  /**
+   * Reports a cluster with fewer brokers than the replication factor of {@code
+   * __remote_log_metadata}.
+   */
   static void checkBrokers(KafkaCluster cluster, int brokers, Reporter reporter) {
     for (KafkaNode node : cluster.brokers()) {
       Optional<NodeOption> enable = enabled(node);
@@ -87,7 +90,7 @@ final class TieredStorage {
     }
   }
 
-  /** Returns the option by which a broker has tiered storage. */
+  /** Returns the property that enables tiered storage on a broker, or empty if it is disabled. */
   private static Optional<NodeOption> enabled(KafkaNode node) {
     Options options = node.declared();
     return node.isBroker() && options.flag(ENABLE).orElse(false)
@@ -95,7 +98,10 @@ final class TieredStorage {
         : Optional.empty();
   }
 
-  /** Returns whether Kafka's own manager is certainly used, which has its data in a topic. */
+  /**
+   * Returns whether the broker is known to use Kafka's built-in, topic-based remote log metadata
+   * manager.
+   */
   private static boolean isOfKafka(Options options) {
     return options.complete()
         && options.value(METADATA).orElse("").trim().startsWith("org.apache.kafka.");
@@ -120,7 +126,9 @@ final class TieredStorage {
     }
   }
 
-  /** The clients of the topic with the metadata connect to a listener of their own broker. */
+  /**
+   * Checks the listener through which the metadata manager's clients connect to their own broker.
+   */
   private static void listener(KafkaNode node, NodeOption option, Reporter reporter) {
     Optional<String> name = option.value().map(String::trim);
     List<NodeListener> listeners =
@@ -170,7 +178,10 @@ final class TieredStorage {
         .about(ENABLE);
   }
 
-  /** Returns whether an option of the metadata manager is set, under its configurable prefix. */
+  /**
+   * Returns whether a property of the metadata manager is set. Matches by suffix, because the
+   * prefix is configurable.
+   */
   private static boolean sets(Options options, String ending) {
     return find(options, ending).isPresent();
   }

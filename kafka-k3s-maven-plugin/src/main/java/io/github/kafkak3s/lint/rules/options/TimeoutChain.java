@@ -12,7 +12,10 @@ import io.github.kafkak3s.manifests.nodes.Options;
 import java.util.List;
 import java.util.Optional;
 
-/** KK3018: a timeout that is too short for the interval that it limits. */
+/**
+ * KK3018: reports a timeout that is too short for its related interval, such as a session timeout
+ * for the heartbeat interval.
+ */
 public final class TimeoutChain implements ClusterRule {
   private static final String HEARTBEAT = "broker.heartbeat.interval.ms";
   private static final String SESSION = "broker.session.timeout.ms";
@@ -70,7 +73,10 @@ public final class TimeoutChain implements ClusterRule {
         && options.number(lower).orElse(0L) > options.number(upper).orElse(Long.MAX_VALUE);
   }
 
-  /** Reports two numbers that do not fit, at the first of their options that is written. */
+  /**
+   * Reports two conflicting numeric properties. The finding points at the first property that is
+   * set explicitly.
+   */
   static Reporter.FindingBuilder report(
       Reporter reporter, Options one, String first, Options other, String second) {
     NodeOption option = one.explicit(first).or(() -> other.explicit(second)).orElseThrow();

@@ -13,8 +13,8 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /**
- * What Kafka's own classes for tokens require when they are configured: the JVM must allow the URLs
- * that they open, and later releases must know whose tokens to accept, and for whom.
+ * Checks the requirements of Kafka's built-in OAUTHBEARER callback handlers. The JVM must allow the
+ * URLs that they open, and newer releases also require the expected issuer and audience.
  */
 record TokenCheck(KafkaNode node, Reporter reporter) {
   private static final String OPTIONS = "sasl.oauthbearer.";
@@ -22,7 +22,9 @@ record TokenCheck(KafkaNode node, Reporter reporter) {
   private static final Pattern ALLOWED =
       Pattern.compile("-D" + Pattern.quote(PROPERTY) + "=([\"']?)([^\\s\"']*)\\1");
 
-  /** The variables with options of the JVM; of two properties with one name the last one counts. */
+  /**
+   * The variables that hold JVM options. If a system property is set twice, the last value wins.
+   */
   private static final List<String> JVM = List.of(
       "JAVA_TOOL_OPTIONS",
       "JDK_JAVA_OPTIONS",
@@ -52,7 +54,7 @@ record TokenCheck(KafkaNode node, Reporter reporter) {
     }
   }
 
-  /** Returns whether a class of Kafka handles the tokens of some listener. */
+  /** Returns whether any listener uses the given built-in OAUTHBEARER callback handler. */
   private boolean uses(String side, String name) {
     String option = "oauthbearer.sasl." + side + ".callback.handler.class";
     return node.listeners().stream()
@@ -88,7 +90,9 @@ record TokenCheck(KafkaNode node, Reporter reporter) {
     return true;
   }
 
-  /** Returns the allowed URLs, parted by commas; nothing where they cannot be known. */
+  /**
+   * Returns the comma-separated URLs that the JVM allows, or empty if they cannot be determined.
+   */
   private Optional<String> allowed() {
     if (!node.image().isKnown() || !node.environment().complete()) {
       return Optional.empty();

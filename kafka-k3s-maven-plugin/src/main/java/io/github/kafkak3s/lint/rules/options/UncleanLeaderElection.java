@@ -6,7 +6,7 @@ import io.github.kafkak3s.lint.Reporter;
 import io.github.kafkak3s.manifests.nodes.KafkaCluster;
 import io.github.kafkak3s.manifests.nodes.KafkaNode;
 
-/** KK3014: a replica that is out of sync may become leader. */
+/** KK3014: reports unclean leader election, which lets an out-of-sync replica become leader. */
 public final class UncleanLeaderElection implements ClusterRule {
   private static final String OPTION = "unclean.leader.election.enable";
 

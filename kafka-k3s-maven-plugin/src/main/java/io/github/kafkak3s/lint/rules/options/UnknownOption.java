@@ -14,11 +14,14 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 
-/** KK3008: an option that Kafka does not have, and ignores. */
+/** KK3008: reports an unknown property, which Kafka ignores. */
 public final class UnknownOption implements LintRule {
   private static final String CONSEQUENCE = "Kafka ignores it, and 4.4 does not even log a warning";
 
-  /** Read by Kafka's start scripts: the directory of the broker's own log files. */
+  /**
+   * Variables that look like properties but are read by Kafka's start scripts. LOG_DIR is the
+   * directory of the broker's application logs.
+   */
   private static final Set<String> READ_BY_KAFKA = Set.of("LOG_DIR");
 
   @Override
@@ -49,7 +52,9 @@ public final class UnknownOption implements LintRule {
     }
   }
 
-  /** Images turn only variables with their prefix into options. */
+  /**
+   * Reports variables that name a property but lack the image's prefix, so the image ignores them.
+   */
   private static void withoutPrefix(KafkaNode node, Reporter reporter) {
     Set<String> used = null;
     for (Variable variable : node.environment().all()) {
@@ -80,7 +85,8 @@ public final class UnknownOption implements LintRule {
   }
 
   /**
-   * Returns the help; if the intended option is set as well, the misspelled line is superfluous.
+   * Returns the help text. If the intended property is also set, the text advises removing the
+   * misspelled line.
    */
   private static String help(CheckedOption option) {
     return NearestName.of(
@@ -100,14 +106,14 @@ public final class UnknownOption implements LintRule {
   }
 
   /**
-   * Returns whether a variable's name is a misspelled option: it differs in a part of one word, or
-   * in where words end. Images turn every variable with their prefix into an option.
+   * Returns whether a variable's name is a misspelled property, differing only in part of one word
+   * or in the word boundaries. Images convert every variable with their prefix to a property.
    */
   private static boolean isMisspelt(CheckedOption option) {
     String name = option.fact().name();
     String letters = name.replace(".", "");
     for (String known : option.node().declared().catalogue().names(OptionKind.BROKER)) {
-      // min.in.sync.replicas is min.insync.replicas with another word boundary.
+      // For example, min.in.sync.replicas is min.insync.replicas with an extra dot.
       if (known.length() >= letters.length() && known.replace(".", "").equals(letters)) {
         return true;
       }

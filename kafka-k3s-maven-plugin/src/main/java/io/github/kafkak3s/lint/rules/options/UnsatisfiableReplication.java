@@ -18,7 +18,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
 
-/** KK3006: a replication factor above the number of brokers. */
+/** KK3006: reports a replication factor that exceeds the number of brokers. */
 public final class UnsatisfiableReplication implements ClusterRule {
   private static final String OFFSETS = "offsets.topic.replication.factor";
   private static final String SHARE = "share.coordinator.state.topic.replication.factor";
@@ -26,7 +26,10 @@ public final class UnsatisfiableReplication implements ClusterRule {
   private static final List<String> FACTORS =
       List.of("default.replication.factor", OFFSETS, TRANSACTIONS, SHARE);
 
-  /** What does not work without a topic that many clusters never need. */
+  /**
+   * Maps the replication factors of internal topics that many clusters never need to the failure
+   * that occurs if the topic cannot be created.
+   */
   private static final Map<String, String> ON_DEMAND = Map.of(
       TRANSACTIONS, "transactional producers time out", SHARE, "share consumers get no records");
 
@@ -36,7 +39,7 @@ public final class UnsatisfiableReplication implements ClusterRule {
     if (cluster.others().isEmpty() && brokers.isPresent() && !brokers.get().isEmpty()) {
       check(cluster, brokers.get().size(), reporter);
       TieredStorage.checkBrokers(cluster, brokers.get().size(), reporter);
-      // With several clusters, the one that a script connects to is unknown.
+      // If the bundle has several clusters, it is unknown which cluster a script connects to.
       if (reporter.bundle().clusters().size() == 1) {
         topics(reporter.bundle(), cluster, brokers.get().size(), reporter);
       }

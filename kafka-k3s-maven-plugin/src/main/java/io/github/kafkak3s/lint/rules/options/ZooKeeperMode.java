@@ -9,7 +9,7 @@ import io.github.kafkak3s.manifests.nodes.KafkaCluster;
 import io.github.kafkak3s.manifests.nodes.KafkaNode;
 import io.github.kafkak3s.manifests.nodes.NodeOption;
 
-/** KK3019: a cluster in ZooKeeper mode, which ended with Kafka 3.9. */
+/** KK3019: reports a cluster in ZooKeeper mode, which Kafka supports only up to 3.9. */
 public final class ZooKeeperMode implements ClusterRule {
   @Override
   public void check(KafkaCluster cluster, Reporter reporter) {

@@ -1,2 +1,2 @@
-/** Rules KK30xx: the options of Kafka nodes. */
+/** Configuration rules (KK30xx): the config properties of Kafka nodes. */
 package io.github.kafkak3s.lint.rules.options;

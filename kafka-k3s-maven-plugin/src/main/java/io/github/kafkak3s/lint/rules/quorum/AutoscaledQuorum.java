@@ -13,7 +13,10 @@ import io.github.kafkak3s.manifests.objects.Workload;
 import java.util.List;
 import java.util.Set;
 
-/** KK2114: an autoscaler changes neither the voters nor the partition assignment. */
+/**
+ * KK2114: reports an autoscaler on Kafka pods. Autoscalers update neither the voter list nor the
+ * partition assignment.
+ */
 public final class AutoscaledQuorum implements LintRule {
   private static final Set<String> SCALERS = Set.of("HorizontalPodAutoscaler", "ScaledObject");
 
@@ -36,8 +39,8 @@ public final class AutoscaledQuorum implements LintRule {
   }
 
   /**
-   * Returns how many pods an autoscaler leaves at least, by default one, or none with KEDA; -1
-   * where it is not known.
+   * Returns the minimum replica count of an autoscaler, or -1 if it is unknown. The default is 1,
+   * or 0 for KEDA.
    */
   private static int least(K8sObject scaler) {
     boolean isKeda = scaler.is("ScaledObject");

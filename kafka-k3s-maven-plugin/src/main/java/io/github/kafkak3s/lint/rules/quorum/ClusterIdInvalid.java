@@ -11,7 +11,10 @@ import io.github.kafkak3s.manifests.nodes.FormatCommand;
 import io.github.kafkak3s.manifests.nodes.KafkaNode;
 import java.util.Optional;
 
-/** KK2111: Kafka accepts any text as a cluster id. */
+/**
+ * KK2111: reports an empty, malformed or well-known cluster id. Kafka itself accepts any text as a
+ * cluster id.
+ */
 public final class ClusterIdInvalid implements NodeRule {
   @Override
   public void check(KafkaNode node, Reporter reporter) {

@@ -5,7 +5,10 @@ import io.github.kafkak3s.lint.Reporter;
 import io.github.kafkak3s.manifests.nodes.KafkaCluster;
 import io.github.kafkak3s.manifests.objects.Workload;
 
-/** KK2105: combined nodes. Not reported for a single node, which must have both roles. */
+/**
+ * KK2105: reports nodes that are both broker and controller. Single-node clusters are exempt,
+ * because they need both roles.
+ */
 public final class CombinedRoles implements ClusterRule {
   @Override
   public void check(KafkaCluster cluster, Reporter reporter) {

@@ -12,12 +12,16 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 
-/** KK2101: pods of one workload with the same node id; for two workloads, see KK2115. */
+/**
+ * KK2101: reports pods of one workload that share a node id. KK2115 covers overlaps between
+ * workloads.
+ */
 public final class DuplicateNodeId implements WorkloadRule {
   @Override
   public void check(Workload workload, Reporter reporter) {
     Map<Integer, KafkaNode> byId = new HashMap<>();
-    // A DaemonSet is read as one pod, and has one on each Kubernetes node that it may use.
+    // The model has a single pod for a DaemonSet, but the real DaemonSet runs a pod on every
+    // eligible node.
     int hosts = reporter.bundle().context().schedulableNodes().map(List::size).orElse(-1);
     boolean isOnEach = workload.object().is("DaemonSet")
         && (hosts < 0 || hosts > 1)
@@ -56,7 +60,7 @@ public final class DuplicateNodeId implements WorkloadRule {
     }
   }
 
-  /** Returns how each pod of a node's workload gets an id of its own. */
+  /** Returns help text that explains how to give each pod of the workload a unique node id. */
   public static String help(KafkaNode node) {
     String id = node.isZooKeeper() ? "broker.id" : "node.id";
     if (node.workload().object().is("StatefulSet")) {

@@ -15,14 +15,20 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 
-/** KK2113: a controller's disk is formatted for the other kind of quorum. */
+/**
+ * KK2113: reports {@code kafka-storage format} flags that do not match the quorum type (static or
+ * dynamic).
+ */
 public final class DynamicQuorumFormat implements LintRule {
   private static final String DYNAMIC = "controller.quorum.bootstrap.servers";
 
-  /** From Kafka 4.2 on. */
+  /** Available since Kafka 4.2. */
   private static final String AUTO_JOIN = "controller.quorum.auto.join.enable";
 
-  /** Flags that name voters; {@code kafka-storage} rejects them together with a static list. */
+  /**
+   * Flags that define the initial voters. {@code kafka-storage} rejects them if a static voter list
+   * is set.
+   */
   private static final Set<String> VOTER_FLAGS =
       Set.of("--standalone", "-s", "--initial-controllers", "-I");
 
@@ -79,7 +85,7 @@ public final class DynamicQuorumFormat implements LintRule {
     }
   }
 
-  /** Returns the flags that name the initial voters. */
+  /** Returns help text that lists the format flags for defining the initial voters. */
   private static String votersFlag(ManifestModel bundle, KafkaNode node) {
     int controllers =
         bundle.clusterOf(node).map(cluster -> cluster.controllers().size()).orElse(1);
@@ -89,7 +95,10 @@ public final class DynamicQuorumFormat implements LintRule {
             + " others, which " + joining(node) + "; or with the same --initial-controllers on all";
   }
 
-  /** Returns whether a script formats a controller's disk, and all that it says is known. */
+  /**
+   * Returns whether a script formats a controller's disk and all arguments of the command are
+   * known.
+   */
   private static boolean isByKnownScript(KafkaNode node) {
     for (String word : node.format().arguments()) {
       if (word.indexOf('$') >= 0 || word.indexOf('<') >= 0 || word.isEmpty()) {
@@ -101,7 +110,7 @@ public final class DynamicQuorumFormat implements LintRule {
         && node.declared().complete();
   }
 
-  /** Returns the first of some flags that is among the words. */
+  /** Returns the first argument that is one of the given flags. */
   private static Optional<String> flag(List<String> arguments, Set<String> flags) {
     for (String word : arguments) {
       String name = word.indexOf('=') < 0 ? word : word.substring(0, word.indexOf('='));
@@ -112,7 +121,10 @@ public final class DynamicQuorumFormat implements LintRule {
     return Optional.empty();
   }
 
-  /** A node that is formatted with {@code --standalone} is the only voter and elects itself. */
+  /**
+   * Checks the use of {@code --standalone}. A node that is formatted with this flag is the only
+   * voter and elects itself.
+   */
   private static void standalone(ManifestModel bundle, KafkaCluster cluster, Reporter reporter) {
     List<KafkaNode> alone = new ArrayList<>();
     List<KafkaNode> observers = new ArrayList<>();
@@ -158,14 +170,17 @@ public final class DynamicQuorumFormat implements LintRule {
         .help("let the other controllers join: they " + joining(observer));
   }
 
-  /** Returns whether a controller may become a voter after its start. */
+  /**
+   * Returns whether a controller may become a voter after it starts, through auto-join or {@code
+   * add-controller}.
+   */
   private static boolean joins(ManifestModel bundle, KafkaNode node) {
     return !node.declared().complete()
         || node.declared().flag(AUTO_JOIN).orElse(false)
         || bundle.hasScriptWith("kafka-metadata-quorum", "add-controller");
   }
 
-  /** Returns how a controller becomes a voter, as the end of a sentence. */
+  /** Returns the message fragment that explains how a controller becomes a voter. */
   private static String joining(KafkaNode node) {
     return (node.declared().catalogue().broker(AUTO_JOIN).isPresent()
             ? "join by " + AUTO_JOIN + "=true, or "
@@ -173,7 +188,10 @@ public final class DynamicQuorumFormat implements LintRule {
         + "with kafka-metadata-quorum add-controller";
   }
 
-  /** If no controller is formatted as a voter, the quorum has none ({@code voters=[]}). */
+  /**
+   * Reports a quorum without voters ({@code voters=[]}), which results if no controller is
+   * formatted as a voter.
+   */
   private static void noVoters(ManifestModel bundle, KafkaCluster cluster, Reporter reporter) {
     if (cluster.isDynamic()) {
       return;
@@ -212,7 +230,10 @@ public final class DynamicQuorumFormat implements LintRule {
     }
   }
 
-  /** The entrypoint of apache/kafka passes no flag (KafkaDockerWrapper, 3.9 to 4.4). */
+  /**
+   * Returns whether the apache/kafka entrypoint formats a controller's disk. It passes no voter
+   * flag (KafkaDockerWrapper, 3.9 to 4.4).
+   */
   private static boolean isByApacheImage(KafkaNode node) {
     return node.format().by() == By.IMAGE
         && node.image().isOfApache()

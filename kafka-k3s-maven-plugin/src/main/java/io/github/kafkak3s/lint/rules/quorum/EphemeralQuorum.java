@@ -10,7 +10,7 @@ import io.github.kafkak3s.manifests.nodes.LogDirectory;
 import java.util.List;
 import java.util.Optional;
 
-/** KK2118: the controllers' metadata log is not on a persistent volume. */
+/** KK2118: reports controllers whose metadata log is not on a persistent volume. */
 public final class EphemeralQuorum implements ClusterRule {
   private static final String METADATA = "metadata.log.dir";
 
@@ -34,7 +34,7 @@ public final class EphemeralQuorum implements ClusterRule {
     }
   }
 
-  /** Returns {@code metadata.log.dir}, else the first of {@code log.dirs}. */
+  /** Returns {@code metadata.log.dir} if it is set, or else the first entry of {@code log.dirs}. */
   private static Optional<LogDirectory> metadataDirectory(KafkaNode node) {
     List<LogDirectory> directories = node.logDirectories();
     for (LogDirectory directory : directories) {

@@ -7,7 +7,7 @@ import io.github.kafkak3s.manifests.nodes.KafkaCluster;
 import io.github.kafkak3s.manifests.nodes.KafkaNode;
 import io.github.kafkak3s.manifests.nodes.Voters;
 
-/** KK2106: a quorum of an even number of voters. */
+/** KK2106: reports a quorum with an even number of voters. */
 public final class EvenVoters implements ClusterRule {
   @Override
   public void check(KafkaCluster cluster, Reporter reporter) {

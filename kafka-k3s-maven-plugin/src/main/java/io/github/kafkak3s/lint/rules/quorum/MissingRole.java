@@ -10,7 +10,7 @@ import io.github.kafkak3s.manifests.nodes.KafkaCluster;
 import java.util.List;
 import java.util.stream.Stream;
 
-/** KK2107: a cluster needs both a controller and a broker. */
+/** KK2107: reports a cluster that has no controller or no broker. */
 public final class MissingRole implements ClusterRule {
   @Override
   public void check(KafkaCluster cluster, Reporter reporter) {
@@ -30,7 +30,7 @@ public final class MissingRole implements ClusterRule {
     }
   }
 
-  /** Returns whether the quorum's hosts are not pods of this bundle. */
+  /** Returns whether any of the quorum's hosts is outside this bundle. */
   private static boolean isElsewhere(KafkaCluster cluster, ManifestModel bundle) {
     Stream<String> voters = cluster.voterList().stream().map(Voter::host);
     Stream<String> bootstrap = cluster.nodes().stream()

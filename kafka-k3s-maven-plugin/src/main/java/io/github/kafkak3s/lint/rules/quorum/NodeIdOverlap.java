@@ -7,7 +7,7 @@ import io.github.kafkak3s.manifests.nodes.KafkaNode;
 import java.util.HashMap;
 import java.util.Map;
 
-/** KK2115: two workloads of one cluster with the same node ids. */
+/** KK2115: reports two workloads of one cluster that use the same node ids. */
 public final class NodeIdOverlap implements ClusterRule {
   @Override
   public void check(KafkaCluster cluster, Reporter reporter) {

@@ -13,7 +13,10 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
 
-/** KK2112: nodes with different cluster ids cannot form a cluster. */
+/**
+ * KK2112: reports cluster ids that are random or differ between pods. Nodes with different ids
+ * cannot form a cluster.
+ */
 public final class RandomClusterId implements ClusterRule {
   @Override
   public void check(KafkaCluster cluster, Reporter reporter) {

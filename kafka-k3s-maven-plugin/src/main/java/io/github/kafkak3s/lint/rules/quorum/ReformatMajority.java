@@ -12,7 +12,9 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 
-/** KK2117: the format policy allows a majority of voters with empty disks. */
+/**
+ * KK2117: reports a format policy that allows a majority of the voters to be reformatted at once.
+ */
 public final class ReformatMajority implements ClusterRule {
   private static final String POLICY = "format.policy";
   private static final String REFORMAT = "reformat=";

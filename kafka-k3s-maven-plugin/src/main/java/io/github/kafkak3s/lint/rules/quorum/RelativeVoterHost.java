@@ -9,7 +9,7 @@ import io.github.kafkak3s.manifests.nodes.KafkaCluster;
 import io.github.kafkak3s.manifests.nodes.Voters;
 import java.util.Optional;
 
-/** KK2104: the host of a voter is not a fully qualified name. */
+/** KK2104: reports a voter host that is not a fully qualified name. */
 public final class RelativeVoterHost implements ClusterRule {
   @Override
   public void check(KafkaCluster cluster, Reporter reporter) {

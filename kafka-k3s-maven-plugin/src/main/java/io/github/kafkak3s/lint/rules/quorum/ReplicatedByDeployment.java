@@ -11,7 +11,10 @@ import io.github.kafkak3s.manifests.objects.K8sObject;
 import io.github.kafkak3s.manifests.objects.Workload;
 import java.util.List;
 
-/** KK2120: a Deployment starts the new pod before the old pod has stopped. */
+/**
+ * KK2120: reports Kafka running in a Deployment, which can start the new pod before the old pod has
+ * stopped.
+ */
 public final class ReplicatedByDeployment implements WorkloadRule {
   private static final String RECREATE =
       "an update waits until the old pod has stopped, but a drain does not: the Deployment"
@@ -44,7 +47,10 @@ public final class ReplicatedByDeployment implements WorkloadRule {
         .help("use a StatefulSet");
   }
 
-  /** Returns whether no volume keeps the data: both processes then share only the node id. */
+  /**
+   * Returns whether the single pod has no persistent volume, so that the old and new process share
+   * a node id but not a disk.
+   */
   private static boolean startsEmpty(Workload workload, List<KafkaNode> nodes) {
     boolean isKnown = nodes.stream().noneMatch(node -> node.logDirectories().isEmpty());
     return workload.replicas() == 1

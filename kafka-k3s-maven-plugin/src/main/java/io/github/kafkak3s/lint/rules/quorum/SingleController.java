@@ -5,7 +5,7 @@ import io.github.kafkak3s.lint.Reporter;
 import io.github.kafkak3s.manifests.nodes.KafkaCluster;
 import io.github.kafkak3s.manifests.nodes.KafkaNode;
 
-/** KK2108: several brokers with a single controller. */
+/** KK2108: reports several brokers that depend on a single controller. */
 public final class SingleController implements ClusterRule {
   @Override
   public void check(KafkaCluster cluster, Reporter reporter) {

@@ -7,7 +7,7 @@ import io.github.kafkak3s.manifests.nodes.KafkaCluster;
 import io.github.kafkak3s.manifests.nodes.Voters;
 import java.util.stream.Collectors;
 
-/** KK2103: a static quorum, whose voters are part of every node's configuration. */
+/** KK2103: reports a static quorum, whose voter list is fixed in every node's configuration. */
 public final class StaticQuorum implements ClusterRule {
   @Override
   public void check(KafkaCluster cluster, Reporter reporter) {

@@ -8,7 +8,10 @@ import io.github.kafkak3s.manifests.nodes.FormatCommand.Guard;
 import io.github.kafkak3s.manifests.nodes.KafkaCluster;
 import io.github.kafkak3s.manifests.nodes.KafkaNode;
 
-/** KK2116: a controller whose disk was lost is formatted without a decision. */
+/**
+ * KK2116: reports controllers that automatically reformat an empty disk after data loss, without
+ * operator approval.
+ */
 public final class UnguardedFormat implements ClusterRule {
   @Override
   public void check(KafkaCluster cluster, Reporter reporter) {

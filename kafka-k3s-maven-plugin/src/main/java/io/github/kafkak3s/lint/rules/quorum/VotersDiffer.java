@@ -12,7 +12,7 @@ import java.util.Optional;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
 
-/** KK2110: nodes of one cluster with different voters or cluster ids. */
+/** KK2110: reports nodes of one cluster that have different voter lists or cluster ids. */
 public final class VotersDiffer implements ClusterRule {
   @Override
   public void check(KafkaCluster cluster, Reporter reporter) {
@@ -44,7 +44,10 @@ public final class VotersDiffer implements ClusterRule {
     }
   }
 
-  /** Returns whether the lists are equal; a node may list itself under another address. */
+  /**
+   * Returns whether two nodes have the same voter list. A node may list itself under a different
+   * address.
+   */
   private static boolean isSame(KafkaNode one, KafkaNode other) {
     Map<Integer, Voter> mine = byId(one);
     Map<Integer, Voter> its = byId(other);

@@ -25,7 +25,7 @@ import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.stream.Collectors;
 
-/** KK2102: the voters of a static quorum are not the controllers of the cluster. */
+/** KK2102: reports a static voter list that does not match the cluster's controllers. */
 public final class VotersMismatch implements ClusterRule {
   private static final String SERVERS = "controller.quorum.bootstrap.servers";
 
@@ -47,7 +47,9 @@ public final class VotersMismatch implements ClusterRule {
     }
   }
 
-  /** Returns the lists that its nodes have, each once; KK2110 is about their differences. */
+  /**
+   * Returns the distinct voter lists of a cluster's nodes. KK2110 reports differences between them.
+   */
   private static Collection<Voters> lists(KafkaCluster cluster) {
     Map<List<Voter>, Voters> lists = new LinkedHashMap<>();
     cluster.voters().ifPresent(voters -> lists.put(voters.voters(), voters));
@@ -59,7 +61,7 @@ public final class VotersMismatch implements ClusterRule {
     return lists.values();
   }
 
-  /** Each node rejects the whole list for one such entry. */
+  /** Reports a voter with the host 0.0.0.0, which makes every node reject the whole list. */
   private static void wildcard(KafkaNode node, KafkaCluster cluster, Reporter reporter) {
     for (Voter voter : node.voterList()) {
       if (voter.host().equals("0.0.0.0") && !node.isBefore(Threshold.ROUTABLE_VOTERS)) {
@@ -76,7 +78,7 @@ public final class VotersMismatch implements ClusterRule {
     }
   }
 
-  /** Reports a broker that looks for a controller in its own pod. */
+  /** Reports a broker-only node whose voter list points to localhost. */
   private static void localhost(KafkaNode broker, Reporter reporter) {
     for (Voter voter : broker.voterList()) {
       if (HostForm.isLoopback(voter.host())) {
@@ -92,7 +94,7 @@ public final class VotersMismatch implements ClusterRule {
     }
   }
 
-  /** Reports a broker that finds none of the servers that it is to ask for the quorum. */
+  /** Reports a broker for which no host in {@code controller.quorum.bootstrap.servers} exists. */
   private static void servers(KafkaNode broker, KafkaCluster cluster, Reporter reporter) {
     Optional<NodeOption> option = broker.declared().explicit(SERVERS);
     List<String> servers = broker.declared().list(SERVERS).orElse(List.of());
@@ -131,7 +133,9 @@ public final class VotersMismatch implements ClusterRule {
     closedPort(voters, cluster, reporter);
   }
 
-  /** Returns whether DNS does not know a host; KK5016 is about pods whose Service is missing. */
+  /**
+   * Returns whether a host does not resolve. Pod names whose Service is missing are left to KK5016.
+   */
   private static boolean isUnknown(ResolvedHost host) {
     return switch (host.kind()) {
       case UNKNOWN_LABEL, BARE_POD -> true;
@@ -184,7 +188,10 @@ public final class VotersMismatch implements ClusterRule {
     return controllers;
   }
 
-  /** Returns whether each controller is listed, and most entries lead to their controller. */
+  /**
+   * Returns whether every controller is listed and a majority of the entries point to the right
+   * controller.
+   */
   private static boolean hasMajority(Voters voters, KafkaCluster cluster, ManifestModel bundle) {
     Map<Integer, KafkaNode> controllers = controllers(cluster);
     int found = 0;
@@ -241,7 +248,7 @@ public final class VotersMismatch implements ClusterRule {
         : Optional.empty();
   }
 
-  /** Reports the voter whose Service has a cluster IP, but not the voter's port. */
+  /** Reports a voter whose host is a ClusterIP Service that does not expose the voter's port. */
   private static void closedPort(Voters voters, KafkaCluster cluster, Reporter reporter) {
     for (Voter voter : voters.voters()) {
       ResolvedHost host = reporter.bundle().resolve(voter.host(), cluster);
@@ -261,7 +268,8 @@ public final class VotersMismatch implements ClusterRule {
                         + (cluster.isSingle() ? ", or write localhost for the host" : "")
                     : cluster.isSingle()
                         ? "write localhost for the host"
-                        // Clients of a controller port can change the quorum.
+                        // Do not suggest opening the port on an external Service: its clients could
+                        // change the quorum.
                         : "write the host of the controller's pod: "
                             + podOf(voter, cluster, reporter.bundle()));
         return;

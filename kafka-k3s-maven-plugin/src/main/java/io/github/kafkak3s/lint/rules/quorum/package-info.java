@@ -1,2 +1,2 @@
-/** Rules KK21xx: node ids, cluster ids and the controller quorum. */
+/** Quorum rules (KK21xx): node ids, cluster ids and the controller quorum. */
 package io.github.kafkak3s.lint.rules.quorum;

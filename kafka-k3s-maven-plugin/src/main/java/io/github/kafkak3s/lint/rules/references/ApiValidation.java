@@ -17,8 +17,9 @@ import java.util.function.BiConsumer;
 import java.util.regex.Pattern;
 
 /**
- * KK1013: objects that the API server's validation rejects (kubernetes/pkg/apis, validation). What
- * it demands are rows of {@code values.txt}; here is only what a row cannot say.
+ * KK1013: reports objects that fail the API server's validation (kubernetes/pkg/apis). Most
+ * constraints are rows in {@code values.txt}; this class implements the checks that the table
+ * cannot express.
  */
 public final class ApiValidation implements LintRule {
   private static final String HELP = "correct the field";
@@ -62,7 +63,10 @@ public final class ApiValidation implements LintRule {
     }
   }
 
-  /** A source that is null, as a patch writes it to remove one, is none. */
+  /**
+   * Reports a volume with more than one source. Null sources do not count, because patches use null
+   * to remove a source.
+   */
   private static void sources(YamlMap volume, BiConsumer<Place, String> faults) {
     List<String> sources = volume.byName().keySet().stream()
         .filter(key -> volume.at(key) instanceof YamlMap)
@@ -75,7 +79,10 @@ public final class ApiValidation implements LintRule {
     }
   }
 
-  /** Without items, a volume of a ConfigMap or Secret has only its keys, and no directories. */
+  /**
+   * Reports a nested subPath in a ConfigMap or Secret volume. Without {@code items}, such a volume
+   * has one file per key and no directories.
+   */
   private static void subPath(Workload workload, YamlMap mount, BiConsumer<Place, String> faults) {
     String path = mount.textAt("subPath");
     String source = workload.volumeSource(mount.textAt("name"));

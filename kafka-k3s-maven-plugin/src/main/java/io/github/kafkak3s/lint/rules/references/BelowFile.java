@@ -5,9 +5,9 @@ import io.github.kafkak3s.manifests.objects.Container.Mount;
 import io.github.kafkak3s.manifests.objects.Workload;
 import java.util.Set;
 
-/** A mount of something below a hostPath volume that is itself a file. */
+/** Reports a subPath mount of a hostPath volume that is a file rather than a directory. */
 final class BelowFile {
-  /** The types of a hostPath that are no directory (Kubernetes page "Volumes"). */
+  /** The hostPath types that are not directories (Kubernetes documentation, "Volumes"). */
   private static final Set<String> FILES =
       Set.of("File", "FileOrCreate", "Socket", "CharDevice", "BlockDevice");
 

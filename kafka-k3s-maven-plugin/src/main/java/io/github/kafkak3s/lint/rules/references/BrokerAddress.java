@@ -23,36 +23,42 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /**
- * A bootstrap server in the configuration of a client, after a name for it:
- * {@code KAFKA_BOOTSTRAP_SERVERS}, {@code --bootstrap-server}, {@code bootstrap.servers}.
+ * A bootstrap server in a client's configuration, recognized by the key that precedes it, such as
+ * {@code KAFKA_BOOTSTRAP_SERVERS}, {@code --bootstrap-server} or {@code bootstrap.servers}.
  *
- * @param scheme what stands before {@code ://}; empty where nothing does
+ * @param scheme the prefix before {@code ://}, or an empty string if there is none
  * @param host the host
  * @param port the port
- * @param use how the client is configured with it
- * @param node the text that contains it
- * @param line the line of that text, counted from 1
+ * @param use how the client uses the address
+ * @param node the YAML scalar that contains the address
+ * @param line the 1-based line number within that scalar
  */
 public record BrokerAddress(
     String scheme, String host, int port, Use use, YamlScalar node, int line) {
-  /** How a client is configured with an address. */
+  /** How a client uses a broker address. */
   public enum Use {
-    /** By a variable or an argument. */
+    /** The address is set in an environment variable or a command-line argument. */
     DIRECT,
-    /** By a ConfigMap, which may also contain unused addresses. */
+    /** The address is in a ConfigMap, which may also contain unused addresses. */
     CONFIG_MAP,
-    /** Only to wait until the port is open: {@code nc -z kafka 9092}. */
+    /** The client only waits for the port to open, as in {@code nc -z kafka 9092}. */
     WAIT
   }
 
-  /** All repetitions are bounded, so that no text takes long. */
+  /**
+   * Matches a key that introduces bootstrap servers. All quantifiers are bounded to prevent slow
+   * matches.
+   */
   private static final Pattern KEY = Pattern.compile(
       "(?<!quorum[._-])(?:(?:bootstrap|kafka|broker)[._-]?"
           + "(?:bootstrap|brokers?|servers?|list|connect|hosts?|ur[il]|addr(?:ess(?:es)?)?)"
           + "|\\bbrokers|(?<!\\S)-b)[\"']?[ ]{0,4}[=: ][ ]{0,4}[\"']?",
       Pattern.CASE_INSENSITIVE);
 
-  /** Kafka's Java client skips any scheme; some show that it is the broker of another system. */
+  /**
+   * Matches one address. Kafka's Java client ignores any scheme, but schemes such as amqp or redis
+   * identify another system's broker and are excluded.
+   */
   private static final Pattern ADDRESS = Pattern.compile(
       "[, ]{0,4}(?:(?!(?:py)?amqp|redis|mqtt|nats|pulsar|stomp|wss?:)([A-Za-z][\\w+-]{0,19})://)?"
           + "([a-z0-9][a-z0-9.-]{0,252}):([0-9]{2,5})(?![0-9])");
@@ -65,12 +71,12 @@ public record BrokerAddress(
 
   private static final Set<String> TRIGGERS = Set.of("kafka", "apache-kafka");
 
-  /** The maximum number of addresses; others are ignored. */
+  /** The maximum number of addresses to collect. Further addresses are ignored. */
   private static final int MAX_ADDRESSES = 100;
 
   /**
-   * Returns the bootstrap servers of a workload's containers, in order: in variables and arguments,
-   * or if they have none, in ConfigMaps.
+   * Returns the bootstrap servers in the environment variables and arguments of a workload's
+   * containers, in order. If there are none, searches the workload's ConfigMaps.
    */
   public static List<BrokerAddress> of(ManifestModel bundle, Workload client) {
     List<BrokerAddress> found = new ArrayList<>();
@@ -110,7 +116,10 @@ public record BrokerAddress(
     return List.copyOf(found);
   }
 
-  /** Returns whether a variable for bootstrap servers, which overrides files, has a source. */
+  /**
+   * Returns whether a bootstrap server variable gets its value from the given source, such as
+   * {@code secretKeyRef}. Such a variable overrides config files.
+   */
   private static boolean isToldBy(Workload client, String source) {
     for (Container container : client.allContainers()) {
       for (Container.EnvEntry entry : container.env()) {
@@ -123,7 +132,10 @@ public record BrokerAddress(
     return false;
   }
 
-  /** Returns whether a container uses kubectl: it connects from another pod, or forwards a port. */
+  /**
+   * Returns whether a container uses kubectl, and so may connect from another pod or through a
+   * forwarded port.
+   */
   private static boolean isElsewhere(Container container) {
     return container.image().text().contains("kubectl")
         || container.commandLine().stream().anyMatch(word -> word.text().contains("kubectl"));
@@ -143,7 +155,9 @@ public record BrokerAddress(
     return List.copyOf(found);
   }
 
-  /** Groups the addresses by place: a client needs one address of each list. */
+  /**
+   * Groups addresses by source location. A client needs only one working address from each group.
+   */
   static Collection<List<BrokerAddress>> lists(List<BrokerAddress> addresses) {
     Map<Place, List<BrokerAddress>> lists = new LinkedHashMap<>();
     for (BrokerAddress address : addresses) {
@@ -152,17 +166,17 @@ public record BrokerAddress(
     return lists.values();
   }
 
-  /** Returns the place of the address. */
+  /** Returns the source location of the address. */
   Place place() {
     return node.placeOfLine(line);
   }
 
-  /** Returns host and port for a message. */
+  /** Returns {@code host:port}, for use in messages. */
   String displayName() {
     return host + ":" + port;
   }
 
-  /** Returns every host with a port in the variables and commands of a workload. */
+  /** Returns every {@code host:port} in the environment variables and commands of a workload. */
   public static List<BrokerAddress> anyOf(Workload client) {
     List<BrokerAddress> found = new ArrayList<>();
     for (Container container : client.allContainers()) {
@@ -196,7 +210,10 @@ public record BrokerAddress(
     }
   }
 
-  /** Reads the addresses of a text, except for comments and lines with variables or templates. */
+  /**
+   * Collects the addresses in a YAML scalar, skipping comments and lines with variables or
+   * templates.
+   */
   private static void read(String before, YamlScalar node, Use use, List<BrokerAddress> found) {
     String[] lines = node.text().split("\n", -1);
     for (int i = 0; i < lines.length; i++) {
@@ -221,7 +238,10 @@ public record BrokerAddress(
     }
   }
 
-  /** Returns the listeners behind the address, one for each workload; empty if one is unknown. */
+  /**
+   * Returns the listener behind this address in each Kafka workload, or an empty list if any
+   * workload's listeners are unknown.
+   */
   List<NodeListener> listeners(ManifestModel bundle, ResolvedHost target) {
     List<NodeListener> listeners = new ArrayList<>();
     for (KafkaNode node : bundle.firstNodes()) {

@@ -18,10 +18,10 @@ import java.util.Optional;
 import java.util.function.Function;
 
 /**
- * Checks whether the hosts of the clients' bootstrap servers resolve to brokers.
+ * Checks whether the bootstrap server hosts of clients resolve to brokers.
  *
  * @param bundle a complete bundle
- * @param mayHoldMore whether an operator may create more Services
+ * @param mayHoldMore whether an operator may create additional Services
  */
 record BrokerNames(ManifestModel bundle, boolean mayHoldMore) {
   /** The default namespace of KEDA's operator, which connects to the brokers. */
@@ -54,7 +54,10 @@ record BrokerNames(ManifestModel bundle, boolean mayHoldMore) {
     }
   }
 
-  /** Confluent's Schema Registry skips each server whose prefix is not its security protocol. */
+  /**
+   * Reports a Schema Registry with no usable bootstrap server. It skips every server whose scheme
+   * is not its security protocol.
+   */
   private void registry(Workload client, Reporter reporter) {
     if (client.containers().size() != 1
         || !client.containers().get(0).image().repository().endsWith("cp-schema-registry")) {
@@ -176,7 +179,10 @@ record BrokerNames(ManifestModel bundle, boolean mayHoldMore) {
         : Optional.empty();
   }
 
-  /** Returns whether Kafka uses a port: MQTT and Celery also have brokers, with similar names. */
+  /**
+   * Returns whether Kafka uses a port. This filters out MQTT and Celery brokers, whose settings
+   * have similar names.
+   */
   private boolean isPortOfBrokers(int port) {
     return bundle.firstNodes().stream()
         .anyMatch(node -> node.listenerAt(port).isPresent()
@@ -185,7 +191,7 @@ record BrokerNames(ManifestModel bundle, boolean mayHoldMore) {
                 .anyMatch(each -> each.port() == port));
   }
 
-  /** Returns whether only the client can listen in its pods. */
+  /** Returns whether no broker or proxy can be listening on localhost in the client's pods. */
   private boolean isAlone(Workload client) {
     boolean hasSidecar = client.initContainers().stream()
         .anyMatch(container -> container.node().textAt("restartPolicy").equals("Always"));
@@ -198,7 +204,7 @@ record BrokerNames(ManifestModel bundle, boolean mayHoldMore) {
         return false;
       }
     }
-    // Kafka's image does not run a broker if its command runs another program.
+    // A Kafka image does not run a broker if its command starts a different program.
     return !only.image().kafka().isKnown()
         || !only.words("command").isEmpty()
             && only.commandLine().stream()

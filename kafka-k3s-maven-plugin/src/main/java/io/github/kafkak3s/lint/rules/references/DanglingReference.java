@@ -23,14 +23,17 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 
-/** KK1002: a reference to an object that does not exist, and bootstrap servers that do not. */
+/** KK1002: reports references to objects or bootstrap servers that do not exist. */
 public final class DanglingReference implements LintRule {
   private static final Map<String, Set<String>> ALWAYS_THERE = Map.of(
       "ConfigMap", Set.of("kube-root-ca.crt"),
       "ServiceAccount", Set.of("default"),
       "StorageClass", Set.of(StorageClass.OF_K3S),
       "PriorityClass", Set.of("system-node-critical", "system-cluster-critical"));
-  /** What is also made by hand, by an operator or with another directory. */
+  /**
+   * Kinds that are often created outside the bundle: by hand, by an operator or from another
+   * directory.
+   */
   private static final Set<String> MAY_LIVE_OUTSIDE = Set.of(
       "ConfigMap",
       "PersistentVolumeClaim",
@@ -92,7 +95,7 @@ public final class DanglingReference implements LintRule {
     boolean isSaidBefore =
         reference.use() == Reference.Use.FILES && reference.key().isPresent();
     if (!isElsewhere && !isSaidBefore) {
-      // Where a host below the Service is used, KK5016 says so.
+      // If a host name under this Service is used, KK5016 reports it.
       boolean hasNoPeers = reference.use() == Reference.Use.PEERS && bundle.isOneNode();
       boolean isOfCluster = reference.use() == Reference.Use.STORAGE_CLASS
           && new StorageClass(reference.name(), Optional.empty()).isOfCluster();
@@ -149,7 +152,9 @@ public final class DanglingReference implements LintRule {
   }
 
   /**
-   * Returns whether an object of the bundle was meant; a compiled one has all that is not named.
+   * Returns whether a reference is probably a typo for an object in the bundle. This is always
+   * assumed for generated bundles, which contain every object that kafka.yaml does not name as
+   * external.
    */
   private static boolean isMisspelt(Reference reference, ManifestModel bundle) {
     List<String> names =
@@ -158,13 +163,16 @@ public final class DanglingReference implements LintRule {
         && (bundle.context().isOurs() || NearestName.of(reference.name(), names).isPresent());
   }
 
-  /** Returns whether there are volumes of a class, which then needs no object. */
+  /**
+   * Returns whether the bundle has PersistentVolumes of a storage class, in which case no
+   * StorageClass object is needed.
+   */
   private static boolean hasVolumes(ManifestSet set, String storageClass) {
     return PersistentVolume.of(set.objects()).stream()
         .anyMatch(volume -> volume.storageClass().equals(storageClass));
   }
 
-  /** Returns whether a reference comes from a field of kafka.yaml for an existing object. */
+  /** Returns whether a reference comes from a kafka.yaml field that names a pre-existing object. */
   private static boolean isNamedInKafkaYaml(Reference reference) {
     return CLUSTER_WIDE.contains(reference.kind()) || reference.use() == Reference.Use.IMAGE_PULL;
   }

@@ -21,25 +21,28 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * Checks the values of an object against what the API server demands of their fields.
+ * Validates the field values of an object against the API server's constraints.
  *
- * @param object the object
- * @param syntax takes each text with a wrong syntax, and what is wrong
- * @param faults takes the other faults
+ * @param object the object to validate
+ * @param syntax receives each string that has invalid syntax, with the error
+ * @param faults receives all other errors
  */
 record DemandedValues(K8sObject object, SyntaxFaults syntax, Faults faults) {
-  /** Takes texts with a wrong syntax. */
+  /** Receives strings that have invalid syntax. */
   interface SyntaxFaults {
     void add(YamlNode node, String fault);
   }
 
-  /** Takes each other fault, with the edit that corrects it; empty where there is no suggestion. */
+  /**
+   * Receives validation errors other than syntax errors. The help text is empty if there is no
+   * suggestion.
+   */
   interface Faults {
     void add(Place place, String fault, String help);
   }
 
   /**
-   * Checks them.
+   * Validates the object's values and its name.
    *
    * @param values all values of the object
    */
@@ -123,7 +126,10 @@ record DemandedValues(K8sObject object, SyntaxFaults syntax, Faults faults) {
     }
   }
 
-  /** Services and Namespaces are named by a DNS label; roles and budgets by any text. */
+  /**
+   * Validates the object's name. Services and Namespaces need a DNS label; RBAC objects and
+   * PodDisruptionBudgets accept any text.
+   */
   private void name() {
     YamlNode name = object.node().at("metadata", "name");
     if (isAbsent(name)) {
@@ -148,7 +154,10 @@ record DemandedValues(K8sObject object, SyntaxFaults syntax, Faults faults) {
     return value.path().isEmpty() ? "the object" : value.path();
   }
 
-  /** An empty map chooses its field, as {@code sleep: {}} does; an empty text and 0 do not. */
+  /**
+   * Returns whether a field is set. An empty map such as {@code sleep: {}} counts as set, but an
+   * empty string or 0 does not.
+   */
   private static boolean isThere(YamlMap map, String field) {
     YamlNode node = map.at(field);
     return node instanceof YamlScalar ? !List.of("", "0").contains(node.textAt()) : node != null;

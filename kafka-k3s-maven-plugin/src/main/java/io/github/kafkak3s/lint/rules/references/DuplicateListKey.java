@@ -16,8 +16,8 @@ import java.util.Set;
 import java.util.stream.Collectors;
 
 /**
- * KK1009: duplicate keys in lists that server-side apply merges by key
- * ({@code x-kubernetes-list-map-keys} of Kubernetes' OpenAPI).
+ * KK1009: reports duplicate keys in lists that server-side apply merges by key ({@code
+ * x-kubernetes-list-map-keys} in the Kubernetes OpenAPI schema).
  */
 public final class DuplicateListKey implements LintRule {
   private static final String LAST_USED =
@@ -27,7 +27,7 @@ public final class DuplicateListKey implements LintRule {
   private static final String ONE_CLAIM = "the StatefulSet creates only one claim for both";
   private static final String NO_EFFECT = "the duplicate has no effect";
 
-  /** What `kubectl apply` and the sync of Argo CD accept. */
+  /** The consequences of duplicates that {@code kubectl apply} and Argo CD still accept. */
   private static final Set<String> ACCEPTED = Set.of(LAST_USED, NO_EFFECT);
 
   @Override
@@ -64,7 +64,10 @@ public final class DuplicateListKey implements LintRule {
     check("claim template", claims, "name", ONE_CLAIM, reporter);
   }
 
-  /** Reports items whose keys, separated by spaces, have the values of an earlier one. */
+  /**
+   * Reports list items that have the same key as an earlier item. {@code keys} lists the key
+   * fields, separated by spaces.
+   */
   private static void check(
       String what, List<YamlNode> items, String keys, String consequence, Reporter reporter) {
     if (items.size() < 2) {
@@ -91,7 +94,7 @@ public final class DuplicateListKey implements LintRule {
   }
 
   private static String key(YamlNode item, String[] keys) {
-    // Only a toleration may lack its first key.
+    // Only tolerations may omit their first key field.
     if (keys.length < 3 && item.textAt(keys[0]).isEmpty()) {
       return "";
     }

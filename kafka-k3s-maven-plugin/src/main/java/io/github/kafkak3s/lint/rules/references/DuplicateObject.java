@@ -9,8 +9,8 @@ import java.util.HashMap;
 import java.util.Map;
 
 /**
- * KK1005: an object that is defined twice. The reader of the files reports duplicate keys in a
- * mapping.
+ * KK1005: reports an object that is defined twice. Duplicate keys in a YAML mapping are reported by
+ * the parser instead.
  */
 public final class DuplicateObject implements LintRule {
   @Override

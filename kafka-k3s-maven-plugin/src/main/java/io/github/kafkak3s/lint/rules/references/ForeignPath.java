@@ -14,9 +14,9 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 
-/** Looks for programs and files that only another image of Kafka has, and for misspelled tools. */
+/** Reports misspelled Kafka tools, and paths that exist only in a different Kafka image. */
 record ForeignPath(Container container, Reporter reporter) {
-  /** The image that a path is of, by its beginning. */
+  /** Maps a path prefix to the image that contains it. */
   private static final Map<String, KafkaImage> OWNERS = new LinkedHashMap<>();
 
   static {
@@ -39,8 +39,8 @@ record ForeignPath(Container container, Reporter reporter) {
   }
 
   /**
-   * Checks the programs that a mounted script certainly calls; scripts in the command were checked
-   * as text.
+   * Checks the programs that a mounted script always calls. Inline scripts are skipped, because
+   * they were already checked as text.
    */
   void check(ContainerRun run) {
     List<String> inline = container.commandLine().stream().map(YamlScalar::text).toList();
@@ -94,7 +94,10 @@ record ForeignPath(Container container, Reporter reporter) {
     }
   }
 
-  /** Returns the start of a path in a text; -1 if it is not a separate word. */
+  /**
+   * Returns the index of the first occurrence of a path prefix, or -1 if it is missing or does not
+   * start a shell word.
+   */
   private static int start(String text, String prefix) {
     int at = text.indexOf(prefix);
     boolean isWord = at == 0 || at > 0 && " \t\n\"'=;&|(".indexOf(text.charAt(at - 1)) >= 0;

@@ -12,13 +12,16 @@ import io.github.kafkak3s.core.yaml.YamlScalar;
 import java.util.Optional;
 import java.util.regex.Pattern;
 
-/** Checks the type of a value like the API server, which decodes JSON. */
+/** Checks the type of a YAML value the way the API server does when it decodes JSON. */
 final class ManifestValues {
   private static final Pattern VARIABLE = Pattern.compile("\\$\\{\\w+(?::?[-=][^}]*)?}");
 
   private ManifestValues() {}
 
-  /** Returns the error, which follows the value in a message; empty for a valid value, or null. */
+  /**
+   * Returns the type error as a message fragment to follow the value. Returns empty if the value is
+   * valid or null.
+   */
   static Optional<String> fault(String name, YamlNode node, Shape shape) {
     if (node instanceof YamlScalar scalar && (scalar.isNull() || isVariable(scalar))) {
       return Optional.empty();
@@ -34,7 +37,10 @@ final class ManifestValues {
     };
   }
 
-  /** Returns whether a text has a variable that Flux or envsubst replaces before it is applied. */
+  /**
+   * Returns whether a scalar contains a variable that Flux or envsubst replaces before the manifest
+   * is applied.
+   */
   static boolean isVariable(YamlScalar scalar) {
     return scalar.text().contains("${") && VARIABLE.matcher(scalar.text()).find();
   }
@@ -81,7 +87,7 @@ final class ManifestValues {
 
   private static Optional<String> numberOrText(String name, String text) {
     if (name.equals("targetPort") && text.isEmpty()) {
-      return Optional.empty(); // The API server takes the port itself, as for 0.
+      return Optional.empty(); // The API server treats this like 0 and uses the value of port.
     }
     if (name.equals("port") || name.equals("targetPort")) {
       return Names.portName(text).map(fault -> "not a port name: " + fault);

@@ -11,8 +11,9 @@ import java.util.Optional;
 import java.util.Set;
 
 /**
- * The objects that no workload needs in their namespace, so that a reference from another one may
- * mean them; the copies of another environment are needed there. Found at the first question.
+ * Finds objects that no workload uses in their own namespace, and that a reference from another
+ * namespace probably intends. Copies that belong to another environment are excluded, because they
+ * are used there. The index is built lazily.
  */
 final class MisplacedObjects {
   private final ManifestModel bundle;
@@ -22,7 +23,7 @@ final class MisplacedObjects {
     this.bundle = bundle;
   }
 
-  /** Returns the object of another namespace that a reference means. */
+  /** Returns the object in another namespace that a reference probably intends. */
   Optional<K8sObject> meantBy(Reference reference) {
     if (found == null) {
       found = find();
@@ -43,7 +44,7 @@ final class MisplacedObjects {
     for (K8sObject object : bundle.set().objects()) {
       String key = key(object.kind(), object.name());
       Set<String> namespaces = needed.getOrDefault(key, Set.of());
-      // An object or a workload without a namespace may be in any.
+      // An object or workload without a namespace may end up in any namespace.
       boolean isNeeded = namespaces.contains(object.namespace())
           || namespaces.contains("")
           || object.namespace().isEmpty() && !namespaces.isEmpty();

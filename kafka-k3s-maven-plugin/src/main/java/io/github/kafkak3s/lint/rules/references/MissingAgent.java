@@ -7,7 +7,10 @@ import java.util.List;
 import java.util.Optional;
 import java.util.regex.Pattern;
 
-/** A {@code -javaagent} whose file is missing, usually the JMX exporter: the JVM does not start. */
+/**
+ * Reports a {@code -javaagent} jar that does not exist, which prevents the JVM from starting. It is
+ * usually the JMX exporter.
+ */
 record MissingAgent(KafkaNode node, Reporter reporter) {
   private static final List<String> VARIABLES = List.of(
       "KAFKA_OPTS",
@@ -40,7 +43,10 @@ record MissingAgent(KafkaNode node, Reporter reporter) {
     }
   }
 
-  /** An image from another registry may be built on a public one, and have any file. */
+  /**
+   * Returns whether a jar is known to be missing. Images from other registries are excluded,
+   * because they may extend a public image with any file.
+   */
   private boolean isAbsent(String path) {
     return !node.image().mayHoldJar(path)
         && PUBLIC.matcher(node.container().image().text()).lookingAt()

@@ -23,9 +23,9 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 
-/** KK1014: a path in a command, script or option that does not exist. */
+/** KK1014: reports a nonexistent path in a command, script or property. */
 public final class MissingPath implements LintRule {
-  /** Directories in which every image may have files. */
+  /** System directories in which any image may have files. */
   private static final List<String> OF_SYSTEM = List.of("""
       /bin/ /sbin/ /lib /dev/ /proc/ /sys/ /home/ /root/ /var/ /mnt/ /bitnami/ /docker-entrypoint \
       """.split(" "));
@@ -35,7 +35,7 @@ public final class MissingPath implements LintRule {
       sleep \
       """.split(" "));
 
-  /** The images' entrypoints, which write only Kafka's configuration. */
+  /** The image entrypoints, which write no files other than Kafka's configuration. */
   private static final Set<String> ENTRYPOINTS = Set.of(
       KafkaImage.APACHE.startPrograms().get(0),
       KafkaImage.CONFLUENT.startPrograms().get(0));
@@ -110,8 +110,8 @@ public final class MissingPath implements LintRule {
   }
 
   /**
-   * Reports the claim that kompose makes of a bind mount (its {@code <service>-claim<number>}): it
-   * is empty, so that only records may be there.
+   * Reports a PVC that kompose generated from a bind mount (named {@code <service>-claim<number>}).
+   * Such a PVC starts empty, so it is only suitable for Kafka's data.
    */
   private static void bound(ManifestModel bundle, KafkaNode node, Mount mount, Reporter reporter) {
     String claim = node.workload()
@@ -136,7 +136,10 @@ public final class MissingPath implements LintRule {
     }
   }
 
-  /** Reports a configuration that the script writes only after {@code kafka-storage format}. */
+  /**
+   * Reports a config file that the script writes only after {@code kafka-storage format} has read
+   * it.
+   */
   private static void unwritten(KafkaNode node, String path, Reporter reporter) {
     if (node.container().image().kafka().mayHold(path)) {
       return;
@@ -151,7 +154,7 @@ public final class MissingPath implements LintRule {
         .help("write the file first, then format, then start Kafka");
   }
 
-  /** Reports a missing configuration that only {@code kafka-storage format} reads. */
+  /** Reports a missing config file that only {@code kafka-storage format} reads. */
   private static void missing(KafkaNode node, String path, Reporter reporter) {
     Container container = node.format().container().orElseThrow();
     boolean isInit = node.workload().initContainers().contains(container);
@@ -189,14 +192,14 @@ public final class MissingPath implements LintRule {
         .help(hint.isEmpty() ? "mount the volume that contains it, or correct the path" : hint);
   }
 
-  /** Returns whether every image has, or may have, files in the directory of a path. */
+  /** Returns whether a path is in a system directory, where any image may have files. */
   private static boolean isOfSystem(String path) {
     return path.indexOf('/', 1) < 0 || OF_SYSTEM.stream().anyMatch(path::startsWith);
   }
 
   /**
-   * Returns whether a file is below a mount, also one that Kubernetes or a webhook adds, or a
-   * script may write it.
+   * Returns whether a file may exist at runtime, because it is under a mount (including mounts that
+   * Kubernetes or a webhook adds) or a script may write it.
    */
   static boolean mayBeProvided(KafkaNode node, String path) {
     return node.container().mountOf(path).isPresent()
@@ -205,7 +208,10 @@ public final class MissingPath implements LintRule {
         || mayBeWritten(node, path);
   }
 
-  /** Any program but the known ones may write a file. */
+  /**
+   * Returns whether a start script may write a file. Any program that is not known to be harmless
+   * is assumed to write it.
+   */
   private static boolean mayBeWritten(KafkaNode node, String path) {
     for (ContainerRun container : node.runs()) {
       if (container.isInit()) {
@@ -229,7 +235,8 @@ public final class MissingPath implements LintRule {
   }
 
   /**
-   * Returns the place of a path in the command; the command itself if a script contains the path.
+   * Returns the source location of a path in the container's command, or the location of the start
+   * command if the path is inside a script.
    */
   private static Place place(KafkaNode node, String path) {
     for (YamlScalar word : node.container().commandLine()) {
@@ -248,7 +255,7 @@ public final class MissingPath implements LintRule {
     return node.files().stream().map(ConfigFile::path).toList();
   }
 
-  /** Reports a path below a mounted ConfigMap or Secret that has no such key. */
+  /** Reports a path under a mounted ConfigMap or Secret that has no matching key. */
   private static void mounted(KafkaNode node, String path, Place place, Reporter reporter) {
     Optional<Mount> mount = node.container().mountOf(path);
     if (mount.isEmpty() || mount.get().path().equals(path) || !isKnown(node, mount.get(), path)) {
@@ -273,7 +280,8 @@ public final class MissingPath implements LintRule {
     Optional<YamlMap> volume = node.workload().volume(mount.volume());
     boolean isOfKeys = volume.isPresent()
         && (volume.get().at("configMap") != null || volume.get().at("secret") != null);
-    // An init container has copied the keys there, and Kafka's file is not among them.
+    // The volume holds files that an init container copied, and Kafka's config file is not among
+    // them.
     boolean isOfCopies = mount.readOnly()
         && node.start().configPath().equals(Optional.of(path))
         && node.started().readText().isEmpty()

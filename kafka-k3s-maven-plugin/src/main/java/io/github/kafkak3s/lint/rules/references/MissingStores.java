@@ -9,19 +9,22 @@ import java.util.List;
 import java.util.Optional;
 import java.util.regex.Pattern;
 
-/** Missing key and trust stores of TLS listeners; the public images contain none. */
+/**
+ * Reports missing key stores and trust stores of TLS listeners. The public Kafka images contain
+ * neither.
+ */
 record MissingStores(KafkaNode node, Reporter reporter) {
   private static final List<String> OPTIONS =
       List.of("ssl.keystore.location", "ssl.truststore.location");
 
-  /** Options that provide the key of a listener. */
+  /** Properties that can provide a listener's private key. */
   private static final List<String> KEYS = List.of(
       "ssl.keystore.location",
       "ssl.keystore.key",
       "ssl.keystore.certificate.chain",
       "security.providers");
 
-  /** The trust stores of the JVM and of the operating system, which images contain. */
+  /** Matches the JVM and operating system trust stores, which the images do contain. */
   private static final Pattern OF_SYSTEM = Pattern.compile(
       ".*cacerts|/etc/(?:ssl|pki)/(?:.*ca-(?:certificates|bundle)[.a-z]*|cert\\.pem)");
 

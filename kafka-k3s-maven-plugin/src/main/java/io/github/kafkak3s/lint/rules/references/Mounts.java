@@ -6,7 +6,7 @@ import io.github.kafkak3s.manifests.objects.Workload;
 import java.util.ArrayList;
 import java.util.List;
 
-/** Finds mounts without a volume. */
+/** Finds volume mounts that refer to an undeclared volume. */
 final class Mounts {
   private Mounts() {}
 
@@ -25,7 +25,7 @@ final class Mounts {
     return undeclared;
   }
 
-  /** Returns what to do about one of them. */
+  /** Returns help text for a mount whose volume is not declared. */
   static String help(Workload workload, Mount mount) {
     List<String> names = new ArrayList<>();
     workload.volumes().forEach(volume -> names.add(volume.textAt("name")));

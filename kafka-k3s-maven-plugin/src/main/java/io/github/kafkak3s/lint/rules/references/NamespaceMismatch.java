@@ -12,7 +12,10 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 
-/** KK1011: objects of one Kafka deployment in different namespaces, if their namespaces are set. */
+/**
+ * KK1011: reports objects of one Kafka deployment that are in different namespaces. Objects without
+ * a namespace are ignored.
+ */
 public final class NamespaceMismatch implements LintRule {
   private static final Set<String> SELECTING =
       Set.of("Service", "PodDisruptionBudget", "NetworkPolicy");
@@ -70,7 +73,7 @@ public final class NamespaceMismatch implements LintRule {
         .help("set the same metadata.namespace in all of them");
   }
 
-  /** Returns the Namespace of a bundle that has one, which contains no workload. */
+  /** Returns the bundle's only Namespace object, if no workload is in that namespace. */
   private static Optional<K8sObject> onlyNamespace(ManifestModel bundle) {
     List<K8sObject> namespaces = bundle.set().ofKind("Namespace");
     boolean isUnused = namespaces.size() == 1
@@ -109,7 +112,7 @@ public final class NamespaceMismatch implements LintRule {
     return parts;
   }
 
-  /** Returns whether a selector matches pods in the namespace of its object. */
+  /** Returns whether an object's selector matches pods in the object's own namespace. */
   private static boolean isMet(ManifestModel bundle, K8sObject object, Selector selector) {
     return bundle.workloads().stream()
         .filter(each -> K8sObject.maybeSameNamespace(each.object().namespace(), object.namespace()))

@@ -11,8 +11,8 @@ import io.github.kafkak3s.manifests.kustomize.FileNames;
 import io.github.kafkak3s.manifests.kustomize.KustomizeFiles;
 
 /**
- * KK1008: documents that are not Kubernetes objects but are applied. The reader of the files
- * reports invalid YAML.
+ * KK1008: reports YAML documents that would be applied but are not Kubernetes objects. Invalid YAML
+ * is reported by the parser instead.
  */
 public final class NotAManifest implements LintRule {
   private static final String NEITHER = "no apiVersion and kind";
@@ -24,7 +24,8 @@ public final class NotAManifest implements LintRule {
       boolean isApplied = set.kustomizations().isEmpty() || isListed(set, stray.file());
       if (isApplied && !isOfChart(stray) && !EncryptedDocument.is(stray)) {
         String absent = absent(stray);
-        // Files of other programs stand beside manifests, and kubectl apply may name only those.
+        // The directory may also hold other programs' YAML files, which kubectl apply may never be
+        // given.
         boolean isMeant = !set.kustomizations().isEmpty()
             || !absent.equals(NEITHER)
             || stray.at("metadata") != null
@@ -45,7 +46,7 @@ public final class NotAManifest implements LintRule {
     return hasVersion ? "no kind" : hasKind ? "no apiVersion" : NEITHER;
   }
 
-  /** Returns whether a document contains the values of a chart. */
+  /** Returns whether a document is a Helm values file or Chart.yaml, judging by its file name. */
   static boolean isOfChart(YamlNode stray) {
     String file = stray.file().substring(stray.file().lastIndexOf('/') + 1);
     return file.startsWith("values") || file.endsWith("values.yaml") || file.equals("Chart.yaml");

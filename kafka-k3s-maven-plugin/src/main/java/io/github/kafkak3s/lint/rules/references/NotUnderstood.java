@@ -19,9 +19,9 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 
-/** KK1015: parts of the bundle that the rules cannot check, each reported once. */
+/** KK1015: reports each part of the bundle that the rules cannot check. */
 public final class NotUnderstood implements LintRule {
-  /** Kinds that only refer to other manifests. */
+  /** Argo CD kinds that only refer to other manifests. */
   private static final Set<String> POINTING = Set.of("Application", "ApplicationSet", "AppProject");
 
   private static final String KAFKA = "kafka";
@@ -29,7 +29,7 @@ public final class NotUnderstood implements LintRule {
   private static final Set<String> FLUX_POINTING =
       Set.of("kustomize.toolkit.fluxcd.io", "source.toolkit.fluxcd.io");
 
-  /** A warning if a whole broker is not checked. */
+  /** Reports the unchecked parts. A finding is a warning if an entire broker goes unchecked. */
   @Override
   public void check(ManifestModel bundle, Reporter reporter) {
     Map<String, Map<String, K8sObject>> unseen = new LinkedHashMap<>();
@@ -69,7 +69,10 @@ public final class NotUnderstood implements LintRule {
     }
   }
 
-  /** Reports the custom resources of one group; a warning if an operator runs Kafka by them. */
+  /**
+   * Reports the custom resources of one API group. The finding is a warning if an operator runs
+   * Kafka from them.
+   */
   private static void resources(String group, Map<String, K8sObject> kinds, Reporter reporter) {
     Reporter.FindingBuilder report = reporter
         .at(
@@ -89,8 +92,8 @@ public final class NotUnderstood implements LintRule {
   }
 
   /**
-   * Reports brokers that are not checked, or not in the form that is applied, because a
-   * kustomization adds or changes them in an unsupported way. Returns the reported places.
+   * Reports brokers that a kustomization adds or changes in an unsupported way, so that their
+   * applied form is not checked. Returns the source locations that were reported.
    */
   private static Set<Place> brokers(ManifestModel bundle, Reporter reporter) {
     Set<Place> reported = new HashSet<>();

@@ -8,14 +8,14 @@ import io.github.kafkak3s.manifests.objects.K8sObject;
 import java.util.HashSet;
 import java.util.Set;
 
-/** Objects that operators create from objects of the bundle. */
+/** Infers which objects operators may create from the custom resources in a bundle. */
 final class ObjectSources {
   private ObjectSources() {}
 
   /**
-   * Returns every string in custom resources (SealedSecret, ExternalSecret, Certificate …), which
-   * include the names of the objects that their operators create, and the names of copied objects
-   * and of generated ones with unknown content.
+   * Returns the possible names of objects that are created outside the manifests. These are all
+   * strings in custom resources (such as SealedSecret, ExternalSecret and Certificate), plus the
+   * names of replicated objects and of generated objects with unknown content.
    */
   static Set<String> texts(ManifestModel bundle) {
     Set<String> texts = new HashSet<>();
@@ -32,11 +32,11 @@ final class ObjectSources {
     return texts;
   }
 
-  /** Returns whether there may be pods that the bundle does not contain. */
+  /** Returns whether the cluster may have pods that the bundle does not define. */
   static boolean mayMakePods(Reporter reporter) {
     for (K8sObject object : reporter.bundle().set().objects()) {
       String group = object.group();
-      // Of KEDA's objects, only a ScaledJob creates pods.
+      // ScaledJob is the only KEDA kind that creates pods.
       boolean isScaling = group.equals("keda.sh") && !object.is("ScaledJob");
       if (!ApiGroups.isBuiltIn(group) && !ApiGroups.makesNoPods(group) && !isScaling) {
         return true;

@@ -13,22 +13,30 @@ import java.util.List;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 
-/** The ports that the pods of brokers and controllers open. */
+/** Determines which ports the broker and controller pods open. */
 public final class OpenPorts {
   private static final List<String> COMMAND = List.of("command", "args");
   private static final Pattern ADDRESSES = Pattern.compile(
       "(?i)advertised.listeners$|quorum.voters$|bootstrap.servers$|zookeeper.connect$");
 
-  /** Such an option or variable in a script, with its value. */
+  /**
+   * Matches a script's assignment of a property or variable that holds advertised or remote
+   * addresses.
+   */
   private static final Pattern ASSIGNMENTS = Pattern.compile(
       "(?i)(?:advertised.listeners|quorum.voters|bootstrap.servers|zookeeper.connect)=(?:\"[^\"]{0,9999}\"|\\S{0,9999})");
 
-  /** Metrics and health of the sidecars that Istio and Linkerd may add to any pod. */
+  /**
+   * The metrics and health ports of the sidecars that Istio and Linkerd may inject into any pod.
+   */
   private static final List<Integer> OF_MESHES = List.of(4191, 15020, 15021, 15090);
 
   private OpenPorts() {}
 
-  /** Returns whether the pods of a workload may open a port: those of a declared one do. */
+  /**
+   * Returns whether the pods of a workload may open a port. A declared {@code containerPort} counts
+   * as open.
+   */
   static boolean mayOpen(ManifestModel bundle, Workload workload, int port) {
     for (Container container : workload.containers()) {
       for (YamlNode each : container.node().itemsAt("ports")) {
@@ -40,14 +48,15 @@ public final class OpenPorts {
     return !neverOpens(bundle.nodesOf(workload), port);
   }
 
-  /** Returns whether there are nodes, and none of them opens a port. */
+  /** Returns whether the list is not empty and none of its Kafka nodes opens the port. */
   static boolean neverOpens(List<KafkaNode> nodes, int port) {
     return !nodes.isEmpty() && nodes.stream().allMatch(node -> neverOpens(node, port));
   }
 
   /**
-   * Returns whether neither Kafka nor an agent or sidecar opens a port: no option, variable or
-   * command contains it, except addresses that Kafka connects to or advertises.
+   * Returns whether a port is certainly not opened by Kafka, a Java agent or a sidecar. That is the
+   * case if no property, variable or command mentions it, apart from addresses that Kafka connects
+   * to or advertises.
    */
   public static boolean neverOpens(KafkaNode node, int port) {
     if (!node.declared().complete()

@@ -7,19 +7,21 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Set;
 
-/** Public images of clients that use PLAINTEXT by default. */
+/** Detects well-known Kafka client images that run with their default protocol, PLAINTEXT. */
 final class PlainClient {
-  /** Without a mounted file, variables and arguments configure them. */
+  /** Images that are configured only by variables and arguments, unless a file is mounted. */
   private static final Set<String> IMAGES =
       Set.of("provectuslabs/kafka-ui", "kafbat/kafka-ui", "danielqsj/kafka-exporter");
 
-  /** Parts of the names of security settings, and of configuration files. */
+  /** Keywords that indicate a security setting or a config file. */
   private static final List<String> SECURING =
       List.of("security", "sasl", "ssl", "tls", "properties", "config", "java");
 
   private PlainClient() {}
 
-  /** Returns whether a workload is such a client without security settings. */
+  /**
+   * Returns whether a workload runs one of the known client images without any security settings.
+   */
   static boolean is(Workload workload) {
     if (workload.containers().size() != 1) {
       return false;

@@ -25,9 +25,11 @@ import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 
 /**
- * KK1007: a port that no container opens. A port name needs a container port with that name. A port
- * number is checked only if all ports of the pods are known, since {@code containerPort} is
- * informational. The ports of a headless Service have no effect. For numbers in probes, see KK7020.
+ * KK1007: reports references to a port that no container opens.
+ *
+ * <p>A named port needs a container port of that name. A port number is checked only if all ports
+ * of the pods are known, because {@code containerPort} is informational. Headless Services are
+ * skipped, because their ports have no effect. KK7020 covers port numbers in probes.
  */
 public final class PortMismatch implements LintRule {
   private static final Pattern MONITORING = Pattern.compile("metrics|jmx|prometheus|exporter");
@@ -62,7 +64,7 @@ public final class PortMismatch implements LintRule {
           bundle, scaler, BrokerNames.OF_KEDA, BrokerAddress.ofTriggers(scaler), false, reporter);
     }
     for (NetworkPolicy policy : bundle.policies()) {
-      // One for all pods also applies to pods outside the bundle.
+      // A policy with an empty selector also applies to pods outside the bundle.
       if (!policy.selector().isEmpty()) {
         policy(bundle, policy, reporter);
       }
@@ -86,13 +88,13 @@ public final class PortMismatch implements LintRule {
         if (MONITORING
             .matcher(service.name() + " " + port.node().textAt("name"))
             .find()) {
-          report.latent(); // Clients do not need it.
+          report.latent(); // Kafka clients do not need a monitoring port.
         }
       }
     }
   }
 
-  /** Reports the port of a client listener that a Service forwards to the controller listener. */
+  /** Reports a Service that forwards a client listener's port to the controller listener. */
   private static void toControllers(
       ManifestModel bundle, Service service, Service.Port port, Reporter reporter) {
     for (KafkaNode node : bundle.firstNodes()) {
@@ -122,7 +124,7 @@ public final class PortMismatch implements LintRule {
   }
 
   /**
-   * Checks whether the bootstrap servers of a client are client listeners with its security
+   * Checks that a client's bootstrap servers point to client listeners with a matching security
    * protocol.
    */
   private static void bootstrapServers(
@@ -182,8 +184,8 @@ public final class PortMismatch implements LintRule {
   }
 
   /**
-   * Returns a Kafka node behind a name that leads to the pods themselves, if none of them opens a
-   * port.
+   * Returns a Kafka node behind a host name if the name resolves directly to pods and none of them
+   * opens the port.
    */
   private static Optional<KafkaNode> closedAt(ManifestModel bundle, ResolvedHost host, int port) {
     Optional<KafkaNode> closed = Optional.empty();
@@ -206,8 +208,8 @@ public final class PortMismatch implements LintRule {
   }
 
   /**
-   * Reports a client that connects to a port that the Service of the brokers does not have; returns
-   * whether it did.
+   * Reports a client that connects to a port that the brokers' Service does not have. Returns
+   * whether a finding was reported.
    */
   private static boolean isWithout(
       K8sObject client, String namespace, BrokerAddress address, Reporter reporter) {
@@ -292,7 +294,10 @@ public final class PortMismatch implements LintRule {
     return !workloads.isEmpty();
   }
 
-  /** Returns whether a text can be the name of a port; for invalid names, see KK1004. */
+  /**
+   * Returns whether a string looks like a port name rather than a number. KK1004 reports invalid
+   * names.
+   */
   private static boolean isName(String text) {
     return text.chars().anyMatch(c -> c >= 'a' && c <= 'z');
   }

@@ -11,7 +11,7 @@ import io.github.kafkak3s.manifests.objects.K8sObject;
 import java.util.Optional;
 
 /**
- * KK1010: API versions, kinds and fields that the Kubernetes release of the target does not
+ * KK1010: reports API versions, kinds and fields that the target Kubernetes release does not
  * support.
  */
 public final class RemovedApi implements LintRule {

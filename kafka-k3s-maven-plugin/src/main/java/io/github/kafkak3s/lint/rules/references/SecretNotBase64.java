@@ -10,7 +10,7 @@ import java.util.Collection;
 import java.util.List;
 import java.util.Optional;
 
-/** KK1001: a value under {@code data} of a Secret that is not base64. */
+/** KK1001: reports a value in a Secret's {@code data} that is not valid base64. */
 public final class SecretNotBase64 implements LintRule {
   @Override
   public void check(ManifestModel bundle, Reporter reporter) {
@@ -31,12 +31,15 @@ public final class SecretNotBase64 implements LintRule {
     }
   }
 
-  /** Returns the first entry for which the API server rejects a Secret. */
+  /** Returns the first entry that makes the API server reject a Secret. */
   static Optional<YamlMap.Entry> firstFault(K8sObject secret) {
     return checked(secret).stream().filter(entry -> fault(entry).isPresent()).findFirst();
   }
 
-  /** Returns the data that is applied as it is: neither SOPS nor the Vault plugin replaces it. */
+  /**
+   * Returns the data entries to check. Secrets that SOPS or the Argo CD Vault plugin rewrites
+   * before they are applied have none.
+   */
   private static Collection<YamlMap.Entry> checked(K8sObject secret) {
     boolean isApplied = secret.group().isEmpty()
         && secret.node().at("sops") == null

@@ -18,12 +18,12 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
 
-/** KK1006: a selector that matches no pods, or the wrong ones. */
+/** KK1006: reports a selector that matches no pods or the wrong pods. */
 public final class SelectorMismatch implements LintRule {
   private static final Set<String> SELECTING =
       Set.of("StatefulSet", "Deployment", "DaemonSet", "ReplicaSet");
 
-  /** What follows where an object selects no pod, by its kind. */
+  /** Maps each kind to the consequence of a selector that matches no pod. */
   private static final Map<String, String> UNSELECTED = Map.of(
       "Service",
       "the Service has no endpoints, and connections fail",
@@ -99,7 +99,8 @@ public final class SelectorMismatch implements LintRule {
   }
 
   /**
-   * Returns the workload that a misspelled selector was meant for; empty if it selects other pods.
+   * Returns the workload that a misspelled selector was probably meant to match, or empty if no
+   * workload is similar.
    */
   private static Optional<Workload> near(
       ManifestModel bundle, K8sObject object, Selector selector) {
@@ -109,7 +110,8 @@ public final class SelectorMismatch implements LintRule {
     List<Workload> near = inReach.stream()
         .filter(each -> isNamed(each, object, selector) || isLabelled(each, selector))
         .toList();
-    // Programs of one release share labels: the port and the name tell them apart.
+    // Workloads of one Helm release share labels, so use the port and the name to choose between
+    // them.
     return near.isEmpty()
         ? Optional.empty()
         : inReach.stream()
@@ -132,7 +134,7 @@ public final class SelectorMismatch implements LintRule {
         .anyMatch(label -> isNear(label, workload.podLabels()));
   }
 
-  /** Returns whether a Service is for a port on which the Kafka nodes of a workload listen. */
+  /** Returns whether a Service targets a port that the workload's Kafka nodes listen on. */
   private static boolean opensPortOf(ManifestModel bundle, K8sObject object, Workload workload) {
     return object.is("Service")
         && bundle.nodesOf(workload).stream().anyMatch(node -> leadsTo(Service.of(object), node));
@@ -146,7 +148,8 @@ public final class SelectorMismatch implements LintRule {
   }
 
   /**
-   * Reports a client Service that also selects controllers; a headless Service selects every node.
+   * Reports a client Service that also selects controllers. Headless Services are exempt, because
+   * they are meant to select every node.
    */
   private static void mixed(ManifestModel bundle, Service service, Reporter reporter) {
     if (service.isHeadless() || service.selector().isEmpty()) {

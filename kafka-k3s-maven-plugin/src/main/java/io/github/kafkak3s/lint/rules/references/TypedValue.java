@@ -13,18 +13,19 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * A value with the type that Kubernetes' OpenAPI declares for it.
+ * A YAML value together with its type in the Kubernetes OpenAPI schema.
  *
- * @param name the name of its field, or of its list; empty for the object itself
+ * @param name the name of the field or enclosing list, or an empty string for the object itself
  * @param node the value
  * @param type the declared type
- * @param place where it begins for a reader: at its key, or at its dash
+ * @param place the source location of the value's key, or of its dash if it is a list item
  */
 record TypedValue(String name, YamlNode node, Type type, Place place) {
   private static final String METADATA = "metadata";
 
   /**
-   * Returns the values of an object from the top down; of an unknown kind, those of its metadata.
+   * Returns all values of an object, parents first. For an unknown kind, returns only the metadata
+   * values.
    */
   static List<TypedValue> of(K8sObject object) {
     Optional<Type> type = ApiFields.known().kind(object.node().textAt("apiVersion"), object.kind());
@@ -55,7 +56,7 @@ record TypedValue(String name, YamlNode node, Type type, Place place) {
     }
   }
 
-  /** Returns whether this is a dash with nothing after it, where a map of fields belongs. */
+  /** Returns whether this value is an empty list item where the schema expects an object. */
   boolean isEmptyItem() {
     return type.shape() == Shape.OBJECT
         && node instanceof YamlScalar scalar
@@ -63,12 +64,12 @@ record TypedValue(String name, YamlNode node, Type type, Place place) {
         && place.equals(node.place());
   }
 
-  /** Returns the path of its field: {@code spec.template.spec.containers.0.image}. */
+  /** Returns the dotted field path, such as {@code spec.template.spec.containers.0.image}. */
   String path() {
     return path(node);
   }
 
-  /** Returns the path of a value. */
+  /** Returns the dotted field path of a YAML node. */
   static String path(YamlNode node) {
     return node.pointer().isEmpty() ? "" : node.pointer().substring(1).replace('/', '.');
   }

@@ -10,7 +10,7 @@ import io.github.kafkak3s.lint.Reporter;
 import io.github.kafkak3s.manifests.ManifestModel;
 import io.github.kafkak3s.manifests.objects.K8sObject;
 
-/** KK1003: a field that the object's kind does not have, at any depth. */
+/** KK1003: reports a field, at any depth, that the object's kind does not define. */
 public final class UnknownManifestField implements LintRule {
   @Override
   public void check(ManifestModel bundle, Reporter reporter) {
@@ -28,7 +28,10 @@ public final class UnknownManifestField implements LintRule {
     }
   }
 
-  /** SOPS adds its metadata to a Secret until it is decrypted. */
+  /**
+   * Returns whether an entry is the top-level {@code sops} metadata, which is removed on
+   * decryption.
+   */
   private static boolean isOfSops(YamlMap.Entry entry, K8sObject object) {
     return entry.name().equals("sops") && object.node().at("sops") == entry.value();
   }

@@ -14,22 +14,26 @@ import java.util.Optional;
 import java.util.regex.Pattern;
 
 /**
- * A call of one of Kafka's tools by a name that does not exist in the image: apache/kafka has
- * {@code /opt/kafka/bin/kafka-topics.sh} and no {@code PATH} to it, cp-kafka has
- * {@code kafka-topics}, bitnami/kafka {@code kafka-topics.sh} (their Dockerfiles).
+ * A call to a Kafka tool under a name that does not exist in the image.
  *
- * @param name the called name
- * @param known its name in the image; empty where the image has none of them
- * @param place the place of the call
+ * <p>According to their Dockerfiles, apache/kafka has {@code /opt/kafka/bin/kafka-topics.sh} (not
+ * on the {@code PATH}), cp-kafka has {@code kafka-topics}, and bitnami/kafka has {@code
+ * kafka-topics.sh}.
+ *
+ * @param name the name used in the call
+ * @param known the tool's name in the image, or an empty string if the image has no Kafka tools
+ * @param place the source location of the call
  */
 record UnknownTool(String name, String known, Place place) {
   static final String WITHOUT_JAVA =
       "use apache/kafka for it: this image has neither Java nor Kafka's scripts";
 
-  /** A script that sets the path, or tries another name after the first. */
+  /** Matches a script that sets {@code PATH} or falls back to another tool name. */
   private static final Pattern OTHERWISE = Pattern.compile("PATH=|\\|\\|[^\n]*kafka-");
 
-  /** Returns the first such call in a container's command, probes and hooks. */
+  /**
+   * Returns the first call to an unknown tool in a container's command, probes or lifecycle hooks.
+   */
   static Optional<UnknownTool> of(Container container) {
     List<YamlScalar> main =
         container.words("command").isEmpty() ? List.of() : container.commandLine();
@@ -53,7 +57,7 @@ record UnknownTool(String name, String known, Place place) {
         .flatMap(program -> of(container.image().kafka(), program.text(), program.place()));
   }
 
-  /** Returns the first such call among those of a script. */
+  /** Returns the first call to an unknown tool in a script. */
   static Optional<UnknownTool> of(Container container, String script, List<Command> commands) {
     if (!isKnown(container) || OTHERWISE.matcher(script).find()) {
       return Optional.empty();

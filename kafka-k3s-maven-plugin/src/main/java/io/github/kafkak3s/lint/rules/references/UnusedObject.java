@@ -18,9 +18,9 @@ import java.util.Set;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 
-/** KK1012: a ConfigMap or volume that no pod uses. */
+/** KK1012: reports a ConfigMap or volume that no pod uses. */
 public final class UnusedObject implements LintRule {
-  /** What the name of an object cannot contain. */
+  /** Matches characters that cannot occur in an object name. */
   private static final Pattern SEPARATOR = Pattern.compile("[^-.0-9a-z]+");
 
   @Override
@@ -54,7 +54,7 @@ public final class UnusedObject implements LintRule {
     }
   }
 
-  /** Reports unused volumes, unless a mount has a misspelled name (KK1002). */
+  /** Reports unused volumes, unless a mount has a misspelled volume name, which KK1002 reports. */
   private static void volumes(Workload workload, Reporter reporter) {
     if (!Mounts.undeclared(workload).isEmpty()) {
       return;
@@ -90,7 +90,10 @@ public final class UnusedObject implements LintRule {
         .anyMatch(label -> label.contains("dashboard") || label.contains("grafana"));
   }
 
-  /** Collects the words of all strings except for the metadata: they may be names of objects. */
+  /**
+   * Collects the tokens of all strings outside {@code metadata}, since any of them may name an
+   * object.
+   */
   private static void collect(YamlNode node, Set<String> words) {
     if (node instanceof YamlMap map) {
       map.entries().stream()

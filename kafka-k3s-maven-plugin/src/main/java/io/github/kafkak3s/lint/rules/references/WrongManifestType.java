@@ -12,7 +12,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 
-/** KK1004: a value with the wrong type, or a string with the wrong syntax. */
+/** KK1004: reports a value of the wrong type or a string with invalid syntax. */
 public final class WrongManifestType implements LintRule {
   @Override
   public void check(ManifestModel bundle, Reporter reporter) {
@@ -31,7 +31,10 @@ public final class WrongManifestType implements LintRule {
     }
   }
 
-  /** Kustomize reads tags and labels as strings, like the API server. */
+  /**
+   * Checks that the image tags, labels and annotations in a kustomization are strings, as Kustomize
+   * requires.
+   */
   private static void kustomization(K8sObject object, Reporter reporter) {
     List<YamlScalar> texts = new ArrayList<>(object.node().scalarsAt("images"));
     texts.addAll(object.node().scalarsAt("commonLabels"));

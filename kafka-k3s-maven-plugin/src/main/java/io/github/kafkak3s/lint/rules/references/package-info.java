@@ -1,2 +1,2 @@
-/** Rules KK10xx: references between objects, and the validation of the API server. */
+/** Reference rules (KK10xx): references between objects, and API server validation. */
 package io.github.kafkak3s.lint.rules.references;

@@ -15,7 +15,10 @@ import io.github.kafkak3s.manifests.ManifestModel;
 import java.util.List;
 import java.util.Optional;
 
-/** KK3508: checks the guarantees of kafka.yaml against the proof of what the cluster survives. */
+/**
+ * KK3508: checks the guarantees in kafka.yaml against the failures that the cluster is proven to
+ * survive.
+ */
 public final class GuaranteeBroken implements LintRule {
   @Override
   public void check(ManifestModel bundle, Reporter reporter) {
@@ -31,7 +34,7 @@ public final class GuaranteeBroken implements LintRule {
   }
 
   private static void check(Guarantee guarantee, Proof proof, Reporter reporter) {
-    // Without a failure it does not matter what fails together.
+    // If no failure has to be tolerated, the failure domain is irrelevant.
     Failure failure = guarantee.failures() == 0
         ? Failure.POD
         : guarantee.domain() == Domain.NODE ? Failure.NODE : Failure.ZONE;

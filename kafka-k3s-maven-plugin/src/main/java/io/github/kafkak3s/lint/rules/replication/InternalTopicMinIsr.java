@@ -7,11 +7,14 @@ import io.github.kafkak3s.manifests.nodes.KafkaCluster;
 import io.github.kafkak3s.manifests.nodes.KafkaNode;
 import java.util.Optional;
 
-/** KK3505: checks the topics for offsets, transactions and share groups. */
+/**
+ * KK3505: checks the minimum ISR of the internal topics for offsets, transactions and share groups.
+ */
 public final class InternalTopicMinIsr implements ClusterRule {
   @Override
   public void check(KafkaCluster cluster, Reporter reporter) {
-    // Where ids are unknown or duplicate, the pods are counted as separate brokers.
+    // Count one broker per pod, even if ids are duplicated. If the ids are unknown, assume there
+    // are enough brokers.
     int brokers = cluster.brokerIds().isPresent() ? cluster.brokers().size() : Integer.MAX_VALUE;
     for (KafkaNode broker : cluster.brokers()) {
       Optional<ReplicaCounts> ofDefault = ReplicaCounts.ofDefault(broker.declared());
@@ -28,7 +31,10 @@ public final class InternalTopicMinIsr implements ClusterRule {
     }
   }
 
-  /** Kafka's default minimum of 2 is capped at one replica: no finding. */
+  /**
+   * Returns whether the minimum ISR leaves no replica to spare. A single replica with Kafka's
+   * default minimum of 2 is accepted, because Kafka caps the minimum.
+   */
   private static boolean stalls(ReplicaCounts counts) {
     return counts.replicas() > 1
         ? counts.minInSync() >= counts.replicas()

@@ -7,13 +7,16 @@ import io.github.kafkak3s.manifests.nodes.KafkaCluster;
 import io.github.kafkak3s.manifests.nodes.KafkaNode;
 import java.util.Optional;
 
-/** KK3502: Kafka caps min.insync.replicas at the replication factor. */
+/**
+ * KK3502: reports a {@code min.insync.replicas} above the replication factor. Kafka caps it at the
+ * replication factor.
+ */
 public final class MinIsrAboveFactor implements ClusterRule {
   @Override
   public void check(KafkaCluster cluster, Reporter reporter) {
     boolean isOne = cluster.brokers().size() == 1;
     for (KafkaNode broker : cluster.brokers()) {
-      // Several brokers with the default factor of 1 are KK3503.
+      // KK3503 reports several brokers with the default replication factor of 1.
       Optional<ReplicaCounts> counts = ReplicaCounts.ofDefault(broker.declared());
       if (counts.isPresent() && (counts.get().factor().isWritten() || isOne)) {
         check(counts.get(), broker, cluster.brokers().size(), reporter);

@@ -5,7 +5,10 @@ import io.github.kafkak3s.lint.Reporter;
 import io.github.kafkak3s.manifests.nodes.KafkaCluster;
 import io.github.kafkak3s.manifests.nodes.KafkaNode;
 
-/** KK3504: acks=all waits for the in-sync replicas only, which may be one. */
+/**
+ * KK3504: reports {@code min.insync.replicas=1}, with which the leader alone can acknowledge {@code
+ * acks=all} writes.
+ */
 public final class MinIsrOne implements ClusterRule {
   @Override
   public void check(KafkaCluster cluster, Reporter reporter) {

@@ -10,7 +10,10 @@ import io.github.kafkak3s.manifests.nodes.Options;
 import java.util.List;
 import java.util.Optional;
 
-/** KK3506: the controller's values apply to topics that an admin client creates. */
+/**
+ * KK3506: reports topic defaults that differ between brokers and dedicated controllers. The
+ * controller's values apply to topics that an admin client creates.
+ */
 public final class MinIsrOnlyOnBrokers implements ClusterRule {
   private static final String TIERED = "remote.log.storage.system.enable";
   private static final List<String> OPTIONS =
@@ -55,7 +58,8 @@ public final class MinIsrOnlyOnBrokers implements ClusterRule {
         .related(fact.keyPlace(), "the brokers' value")
         .consequence(consequence(option))
         .help("set " + option + " to the same value on controllers and brokers");
-    // With fewer replicas than the brokers say, topics may have a single one, as with KK3503.
+    // A wrong replication factor is a present problem: topics may get a single replica, as in
+    // KK3503.
     if (!option.equals(ReplicaCounts.DEFAULT_FACTOR) && !option.equals(TIERED)) {
       report.latent();
     }

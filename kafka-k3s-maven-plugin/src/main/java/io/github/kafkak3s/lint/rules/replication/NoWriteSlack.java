@@ -10,7 +10,10 @@ import io.github.kafkak3s.manifests.nodes.KafkaCluster;
 import io.github.kafkak3s.manifests.nodes.KafkaNode;
 import java.util.Optional;
 
-/** KK3501: acks=all fails as soon as one replica is out of sync. */
+/**
+ * KK3501: reports replication settings with which {@code acks=all} fails as soon as one replica is
+ * out of sync.
+ */
 public final class NoWriteSlack implements LintRule {
   @Override
   public void check(ManifestModel bundle, Reporter reporter) {
@@ -23,7 +26,10 @@ public final class NoWriteSlack implements LintRule {
     }
   }
 
-  /** Checks a topic that a script creates; what it does not say, the brokers do. */
+  /**
+   * Checks a topic that a script creates. Settings that the command omits are taken from the broker
+   * defaults.
+   */
   private static void check(TopicCall call, ManifestModel bundle, Reporter reporter) {
     Optional<ReplicaCounts> inherited = inherited(call, bundle);
     long replicas = call.factor()
@@ -53,7 +59,10 @@ public final class NoWriteSlack implements LintRule {
     }
   }
 
-  /** Returns what the brokers give a topic; empty where the brokers that make it are unknown. */
+  /**
+   * Returns the broker defaults that a new topic inherits, or empty if the target brokers are
+   * unknown or their defaults differ.
+   */
   private static Optional<ReplicaCounts> inherited(TopicCall call, ManifestModel bundle) {
     if (bundle.clusters().size() != 1 || call.isElsewhere(bundle.clusters().get(0), bundle)) {
       return Optional.empty();

@@ -9,7 +9,10 @@ import io.github.kafkak3s.manifests.objects.NodeRequirements;
 import java.util.List;
 import java.util.Optional;
 
-/** KK3509: Kafka spreads replicas over racks only if every broker has a rack. */
+/**
+ * KK3509: reports brokers without {@code broker.rack}. Kafka spreads replicas across racks only if
+ * every broker has a rack.
+ */
 public final class RackUnaware implements ClusterRule {
   private static final String RACK = "broker.rack";
 

@@ -6,7 +6,7 @@ import io.github.kafkak3s.manifests.nodes.KafkaCluster;
 import io.github.kafkak3s.manifests.nodes.Options;
 import java.util.List;
 
-/** KK3510: with fewer racks than replicas, some replicas share a rack. */
+/** KK3510: reports fewer racks than replicas, which forces some replicas to share a rack. */
 public final class RacksFewerThanFactor implements ClusterRule {
   private static final String RACK = "broker.rack";
 

@@ -8,24 +8,23 @@ import java.util.Optional;
 import java.util.stream.Stream;
 
 /**
- * The replication factor and min.insync.replicas of one kind of topics, as configured on one
- * broker.
+ * The replication factor and minimum ISR of one kind of topic, as configured on one broker.
  *
- * @param topics the kind of topics, for messages
+ * @param topics the kind of topic, as shown in messages
  * @param factor the replication factor
- * @param minIsr the minimum of in-sync replicas for acks=all
+ * @param minIsr the minimum number of in-sync replicas for acks=all
  */
 public record ReplicaCounts(String topics, NodeOption factor, NodeOption minIsr) {
   static final String DEFAULT_FACTOR = "default.replication.factor";
 
   static final String MIN_ISR = "min.insync.replicas";
 
-  /** Returns the defaults for new topics; empty if one of the two values is unknown. */
+  /** Returns the defaults for new topics, or empty if either value is unknown. */
   public static Optional<ReplicaCounts> ofDefault(Options options) {
     return of("topics", options, DEFAULT_FACTOR, MIN_ISR);
   }
 
-  /** Returns the known values of Kafka's internal topics. */
+  /** Returns the settings of each internal Kafka topic whose values are known. */
   public static List<ReplicaCounts> ofInternal(Options options) {
     return Stream.of(
             of("the offsets topic", options, "offsets.topic.replication.factor", MIN_ISR),
@@ -43,7 +42,7 @@ public record ReplicaCounts(String topics, NodeOption factor, NodeOption minIsr)
         .toList();
   }
 
-  /** Returns the help for topics with too few replicas in a cluster of several brokers. */
+  /** Returns help text for topics with too few replicas in a cluster of several brokers. */
   static String advice(int brokers) {
     return (brokers > 2 ? "" : "run a third broker, and ")
         + "set default.replication.factor=3 and min.insync.replicas=2";
@@ -72,12 +71,15 @@ public record ReplicaCounts(String topics, NodeOption factor, NodeOption minIsr)
     return factor.isWritten() || minIsr.isWritten();
   }
 
-  /** Returns the place of the minimum, or of the factor if only that is set. */
+  /**
+   * Returns the source location of the minimum ISR, or of the replication factor if only the factor
+   * is set.
+   */
   Place place() {
     return minIsr.isWritten() || !factor.isWritten() ? minIsr.keyPlace() : factor.keyPlace();
   }
 
-  /** Returns an option with its value for a message: {@code min.insync.replicas is 2}. */
+  /** Formats a property and its value for a message, such as {@code min.insync.replicas is 2}. */
   public static String shown(NodeOption fact) {
     return fact.name()
         + (fact.isWritten() ? " is " : " (by default) is ")

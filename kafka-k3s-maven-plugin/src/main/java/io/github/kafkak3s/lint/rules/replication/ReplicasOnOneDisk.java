@@ -6,7 +6,10 @@ import io.github.kafkak3s.manifests.ManifestModel;
 import io.github.kafkak3s.manifests.nodes.KafkaCluster;
 import java.util.List;
 
-/** KK3513: replicas on the same node fail together. */
+/**
+ * KK3513: reports a cluster with fewer Kubernetes nodes than {@code min.insync.replicas}. Replicas
+ * on the same node fail together.
+ */
 public final class ReplicasOnOneDisk implements LintRule {
   @Override
   public void check(ManifestModel bundle, Reporter reporter) {

@@ -10,7 +10,10 @@ import io.github.kafkak3s.manifests.nodes.Options;
 import java.util.ArrayList;
 import java.util.List;
 
-/** KK3503: a partition with one replica is offline whenever its broker is. */
+/**
+ * KK3503: reports a replication factor of 1 in a cluster of several brokers. Such a partition is
+ * offline whenever its broker is down.
+ */
 public final class SingleReplica implements ClusterRule {
   private static final List<String> FACTORS = List.of(
       ReplicaCounts.DEFAULT_FACTOR,
@@ -49,7 +52,10 @@ public final class SingleReplica implements ClusterRule {
     }
   }
 
-  /** Names all factors: the console shows one finding for a workload. */
+  /**
+   * Returns help text that names every affected property, because the console shows only one
+   * finding per workload.
+   */
   private static String help(List<String> factors, Options options, int brokers) {
     boolean needsMinimum = factors.contains(ReplicaCounts.DEFAULT_FACTOR)
         && options.number(ReplicaCounts.MIN_ISR).orElse(0L) == 1;

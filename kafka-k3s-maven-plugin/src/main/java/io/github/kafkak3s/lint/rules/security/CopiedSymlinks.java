@@ -10,7 +10,10 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 
-/** KK8006: the files of a Secret volume are symbolic links into the hidden directory ..data. */
+/**
+ * KK8006: reports a {@code cp} that copies symbolic links instead of files. The files of a Secret
+ * volume are links into the hidden {@code ..data} directory.
+ */
 public final class CopiedSymlinks implements TemplateRule {
   private static final Set<String> LINKED = Set.of("secret", "configMap", "projected");
 
@@ -28,7 +31,10 @@ public final class CopiedSymlinks implements TemplateRule {
     }
   }
 
-  /** Returns whether a source is a link; a copy of the whole volume includes its targets. */
+  /**
+   * Returns whether a source path is a symbolic link. Copying the whole volume is safe, because it
+   * includes the link targets.
+   */
   private static boolean isLink(KafkaNode node, Mount mount, Word source) {
     String path = source.text().known().orElse("");
     String below = path.substring(Math.min(path.length(), mount.path().length()));

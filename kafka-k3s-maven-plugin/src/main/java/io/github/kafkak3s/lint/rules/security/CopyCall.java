@@ -8,17 +8,17 @@ import java.util.Optional;
 import java.util.Set;
 
 /**
- * A call of {@code cp}, {@code mv} or {@code install}.
+ * A parsed call to {@code cp}, {@code mv} or {@code install}.
  *
- * @param call the call
- * @param flags its flags, as written
+ * @param call the program call
+ * @param flags the flags, as written
  * @param sources the paths to copy
- * @param target the last path
+ * @param target the destination path
  */
 record CopyCall(ProgramCall call, List<String> flags, List<Word> sources, Word target) {
   private static final Set<String> PROGRAMS = Set.of("cp", "mv", "install");
 
-  /** Reads a call; empty if it copies nothing. */
+  /** Parses a program call, or returns empty if it is not a copy command. */
   static Optional<CopyCall> of(ProgramCall call) {
     List<Word> words = call.command().words();
     int first = call.command().name().equals("busybox") ? 1 : 0;
@@ -66,7 +66,7 @@ record CopyCall(ProgramCall call, List<String> flags, List<Word> sources, Word t
             : flag.chars().anyMatch(letter -> letters.indexOf(letter) >= 0));
   }
 
-  /** Returns the mount of the target. */
+  /** Returns the volume mount that contains the destination path. */
   Optional<Mount> targetMount() {
     return call.mountOf(target);
   }

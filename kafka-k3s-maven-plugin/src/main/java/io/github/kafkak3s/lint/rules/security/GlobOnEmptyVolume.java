@@ -8,7 +8,10 @@ import io.github.kafkak3s.manifests.objects.Container.Mount;
 import io.github.kafkak3s.manifests.objects.Workload;
 import io.github.kafkak3s.manifests.shell.Command;
 
-/** KK8008: a shell passes a pattern without a match on unchanged. */
+/**
+ * KK8008: reports a glob on a volume that may be empty. The shell passes an unmatched pattern on
+ * unchanged, and the command fails.
+ */
 public final class GlobOnEmptyVolume implements TemplateRule {
   @Override
   public void check(KafkaNode node, Reporter reporter) {
@@ -23,7 +26,10 @@ public final class GlobOnEmptyVolume implements TemplateRule {
     }
   }
 
-  /** The content of a Secret is unknown, and an optional ConfigMap may be absent. */
+  /**
+   * Returns whether a mounted volume may be empty: a Secret, whose content is unknown, or an
+   * optional ConfigMap.
+   */
   private static boolean mayBeEmpty(Workload workload, Mount mount) {
     return SecretVolumes.isSecret(workload, mount.volume())
         || workload

@@ -6,7 +6,7 @@ import io.github.kafkak3s.manifests.nodes.KafkaNode;
 import io.github.kafkak3s.manifests.nodes.NodeListener;
 import io.github.kafkak3s.manifests.nodes.NodeOption;
 
-/** KK8017: TLS connections without a check of the host name. */
+/** KK8017: reports TLS connections with host name verification disabled. */
 public final class HostnameCheckOff implements NodeRule {
   private static final String OPTION = "ssl.endpoint.identification.algorithm";
 

@@ -15,7 +15,10 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
 
-/** KK8021: ConfigMaps are not protected like Secrets. */
+/**
+ * KK8021: reports private keys, key stores and trust stores in ConfigMaps, which are less protected
+ * than Secrets.
+ */
 public final class KeyInConfigMap implements LintRule {
   private static final List<String> STORES =
       List.of(".jks", ".p12", ".pfx", ".keystore", ".truststore");
@@ -68,7 +71,7 @@ public final class KeyInConfigMap implements LintRule {
         .help("move it to a Secret that is not committed in plain text, and mount the Secret");
   }
 
-  /** Returns the ConfigMap that contains the file of an option. */
+  /** Returns the name of the ConfigMap that provides the file that a property refers to. */
   private static Optional<String> configMap(KafkaNode node, NodeOption fact) {
     return fact.value()
         .map(String::trim)
@@ -79,7 +82,8 @@ public final class KeyInConfigMap implements LintRule {
   }
 
   /**
-   * Returns whether binary data has the name of a store, or begins like JKS files (FE ED FE ED).
+   * Returns whether a binary entry has a key store file extension or starts with the JKS magic
+   * number (FE ED FE ED).
    */
   private static boolean isStore(ConfigKey entry) {
     String key = entry.key().toLowerCase(Locale.ROOT);

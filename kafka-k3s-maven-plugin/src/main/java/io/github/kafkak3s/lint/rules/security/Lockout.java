@@ -12,13 +12,16 @@ import io.github.kafkak3s.manifests.nodes.NodeOption;
 import java.util.List;
 import java.util.Optional;
 
-/** KK8012: an authorizer or a list of PLAIN users that rejects the cluster's own nodes. */
+/**
+ * KK8012: reports an authorizer or a list of PLAIN users that locks out the cluster's own nodes.
+ */
 public final class Lockout implements LintRule {
   private static final String STANDARD = "org.apache.kafka.metadata.authorizer.StandardAuthorizer";
 
   @Override
   public void check(ManifestModel bundle, Reporter reporter) {
-    // ACLs that a script adds may allow brokers, but not controllers, which start before.
+    // ACLs added by a script may admit brokers, but not controllers, which must start before the
+    // script can run.
     boolean hasAcls = bundle.hasScriptWith("kafka-acls", "--add");
     for (KafkaCluster cluster : bundle.clusters()) {
       for (KafkaNode node : cluster.nodes()) {

@@ -8,7 +8,7 @@ import io.github.kafkak3s.manifests.objects.K8sObject;
 import java.util.List;
 import java.util.Locale;
 
-/** KK8003: a Secret key with the name of a PEM file, but other content. */
+/** KK8003: reports a Secret key that is named like a PEM file but has other content. */
 public final class MisnamedSecretKeys implements LintRule {
   private static final List<String> CERTIFICATES = List.of(".crt", ".pem", ".cert", ".cer");
   private static final String KEY = ".key";
@@ -32,7 +32,10 @@ public final class MisnamedSecretKeys implements LintRule {
     }
   }
 
-  /** A {@code .key} is PEM if it belongs to a certificate or has a TLS name. */
+  /**
+   * Returns whether a key's name suggests a PEM file. A {@code .key} name counts only if it has a
+   * matching certificate or starts with "tls" or "ssl".
+   */
   private static boolean isNamedLikePem(String key, List<String> keys) {
     String name = key.toLowerCase(Locale.ROOT);
     if (CERTIFICATES.stream().anyMatch(name::endsWith)) {
@@ -47,7 +50,7 @@ public final class MisnamedSecretKeys implements LintRule {
         || CERTIFICATES.stream().anyMatch(ending -> keys.contains(base + ending));
   }
 
-  /** PEM, or DER: an ASN.1 sequence in base64. */
+  /** Returns whether a value looks like PEM, or like base64-encoded DER (an ASN.1 sequence). */
   private static boolean isCertificate(SecretText entry) {
     return entry.text().contains("-----BEGIN") || entry.written().startsWith("MI");
   }

@@ -9,7 +9,7 @@ import io.github.kafkak3s.manifests.objects.K8sObject;
 import io.github.kafkak3s.manifests.objects.Workload;
 import java.util.Optional;
 
-/** KK8010: a token for the API server in pods that do not use it. */
+/** KK8010: reports pods that mount a service account token that they do not need. */
 public final class MountedApiToken implements LintRule {
   private static final String FIELD = "automountServiceAccountToken";
   private static final String DEFAULT = "default";
@@ -33,7 +33,10 @@ public final class MountedApiToken implements LintRule {
     }
   }
 
-  /** The pod's field overrides that of the account; accounts outside the bundle are unknown. */
+  /**
+   * Returns whether the pods mount the token. The pod's field overrides the service account's
+   * field. Accounts outside the bundle, except {@code default}, are assumed not to mount it.
+   */
   private static boolean isMounted(ManifestSet set, Workload workload, String account) {
     String ofPod = workload.podSpec().textAt(FIELD);
     if (!ofPod.isEmpty()) {

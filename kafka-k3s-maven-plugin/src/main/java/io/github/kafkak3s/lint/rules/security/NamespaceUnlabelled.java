@@ -5,7 +5,7 @@ import io.github.kafkak3s.lint.Reporter;
 import io.github.kafkak3s.manifests.ManifestModel;
 import io.github.kafkak3s.manifests.objects.K8sObject;
 
-/** KK8011: a namespace that admits privileged pods. */
+/** KK8011: reports a Namespace without Pod Security labels, which admits privileged pods. */
 public final class NamespaceUnlabelled implements LintRule {
   private static final String PREFIX = "pod-security.kubernetes.io/";
 

@@ -18,8 +18,8 @@ import java.util.Optional;
 import java.util.Set;
 
 /**
- * KK8009: pods that violate Pod Security: an error if their Namespace enforces it, else a warning
- * for Kafka's pods. One finding for each pod template.
+ * KK8009: reports pod templates that violate the Pod Security Standards. The finding is an error if
+ * the Namespace enforces the standard; otherwise it is a warning and applies only to Kafka pods.
  */
 public final class NoSecurityContext implements LintRule {
   private static final long USER = 1000;
@@ -60,7 +60,9 @@ public final class NoSecurityContext implements LintRule {
     }
   }
 
-  /** Returns the Namespace of a workload, if it enforces a level. */
+  /**
+   * Returns a workload's Namespace if it enforces the baseline or restricted Pod Security level.
+   */
   private static Optional<K8sObject> enforcing(ManifestModel bundle, Workload workload) {
     for (K8sObject namespace : bundle.set().ofKind("Namespace")) {
       String level = namespace.labels().getOrDefault(ENFORCE, "");

@@ -5,7 +5,7 @@ import io.github.kafkak3s.lint.Reporter;
 import io.github.kafkak3s.manifests.nodes.Authorizer;
 import io.github.kafkak3s.manifests.nodes.KafkaNode;
 
-/** KK8013: an authorizer that allows unauthenticated clients. */
+/** KK8013: reports authorizer settings that give access to unauthenticated clients. */
 public final class OpenAuthorizer implements NodeRule {
   @Override
   public void check(KafkaNode node, Reporter reporter) {

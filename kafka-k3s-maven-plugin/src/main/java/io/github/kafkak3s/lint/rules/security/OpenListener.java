@@ -14,7 +14,10 @@ import io.github.kafkak3s.manifests.nodes.NodeListener;
 import java.util.List;
 import java.util.Optional;
 
-/** KK8020: a PLAINTEXT listener that bypasses the authentication of another one. */
+/**
+ * KK8020: reports a PLAINTEXT listener that lets clients bypass the authentication of another
+ * listener.
+ */
 public final class OpenListener implements LintRule {
   @Override
   public void check(ManifestModel bundle, Reporter reporter) {

@@ -7,8 +7,8 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /**
- * Finds the passwords in a text: {@code password=…} of properties, JAAS and command lines, and
- * {@code user_<name>=…} of Kafka's and ZooKeeper's login modules.
+ * Finds passwords in text: {@code password=…} in properties files, JAAS configurations and command
+ * lines, and {@code user_<name>=…} in the login modules of Kafka and ZooKeeper.
  */
 final class PasswordFinder {
   private static final String WORD = "password";
@@ -21,15 +21,15 @@ final class PasswordFinder {
   private PasswordFinder() {}
 
   /**
-   * One password.
+   * A password found in the text.
    *
    * @param value the password without quotes
-   * @param line the line of the text, from 1
-   * @param text what stands in that line
+   * @param line the 1-based line number
+   * @param text the content of that line
    */
   record Found(String value, int line, String text) {}
 
-  /** Returns the passwords in order. */
+  /** Returns the passwords in a text, in order of appearance. */
   static List<Found> in(String text) {
     String lower = text.toLowerCase(Locale.ROOT);
     boolean isJaas = lower.contains(JAAS);

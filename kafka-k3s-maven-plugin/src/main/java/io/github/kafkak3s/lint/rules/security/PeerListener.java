@@ -23,7 +23,10 @@ import java.util.Set;
  * @param listener the listener
  */
 record PeerListener(KafkaNode node, NodeListener listener) {
-  /** Returns the listeners of a node if its options are known. */
+  /**
+   * Returns a node's controller and inter-broker listeners, or an empty list if its configuration
+   * is not fully known.
+   */
   static List<PeerListener> of(KafkaNode node) {
     return node.listeners().stream()
         .filter(listener -> node.declared().complete() && node.isBetweenNodes(listener))
@@ -31,7 +34,10 @@ record PeerListener(KafkaNode node, NodeListener listener) {
         .toList();
   }
 
-  /** Returns the option with the peers' SASL mechanism, if it is set and known. */
+  /**
+   * Returns the property that sets the SASL mechanism between peers, if it is set and its value is
+   * known.
+   */
   Optional<NodeOption> mechanism() {
     return node.declared()
         .explicit(
@@ -42,8 +48,8 @@ record PeerListener(KafkaNode node, NodeListener listener) {
   }
 
   /**
-   * Returns the principal of a peer, {@code User:kafka}; empty if a certificate outside of the
-   * bundle, a file or Kerberos determines it.
+   * Returns a peer's principal, such as {@code User:kafka}. Returns empty if it depends on
+   * Kerberos, an unknown file or a certificate outside the bundle.
    */
   Optional<String> principal(ManifestModel bundle) {
     if (listener.protocol().isPresent() && !listener.isSasl() && !asksForCertificates()) {
@@ -72,7 +78,10 @@ record PeerListener(KafkaNode node, NodeListener listener) {
         && node.declared().lacks(listener.option(rules));
   }
 
-  /** Returns the name that the certificates of the node's keys get here, if it is one. */
+  /**
+   * Returns the principal that this listener derives from the node's certificates, if they all map
+   * to the same name.
+   */
   private Optional<String> certified(ManifestModel bundle) {
     Optional<PrincipalRules> rules = node.declared()
         .ofListener(listener.name(), "ssl.principal.mapping.rules")

@@ -12,7 +12,10 @@ import io.github.kafkak3s.manifests.objects.K8sObject;
 import java.util.List;
 import java.util.Locale;
 
-/** KK8004: a placeholder as credential in a Secret; KK8016 covers other objects. */
+/**
+ * KK8004: reports a placeholder used as a credential in a Secret. KK8016 covers other kinds of
+ * object.
+ */
 public final class PlaceholderCredential implements LintRule {
   private static final List<String> NO_CREDENTIALS =
       List.of("user", "host", "url", "name", "realm", "type", "mechanism");

@@ -17,7 +17,10 @@ import io.github.kafkak3s.manifests.nodes.NodeListener;
 import java.util.List;
 import java.util.Optional;
 
-/** KK8001: without authentication, every client can read, write and delete all topics. */
+/**
+ * KK8001: reports a cluster without authentication, in which every client can read, write and
+ * delete all topics.
+ */
 public final class PlaintextEverywhere implements ClusterRule {
   @Override
   public void check(KafkaCluster cluster, Reporter reporter) {
@@ -45,7 +48,8 @@ public final class PlaintextEverywhere implements ClusterRule {
     }
     Place place = node.declared().withDefaults("listeners").orElseThrow().givenAt();
     if (access.isEmpty() && bundle.context().isOurs()) {
-      // Without external access, it is a choice.
+      // In a generated bundle without external access, this is a legitimate choice and only an
+      // info.
       reporter
           .at(
               place,

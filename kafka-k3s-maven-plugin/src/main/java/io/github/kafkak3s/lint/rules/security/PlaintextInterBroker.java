@@ -11,7 +11,7 @@ import io.github.kafkak3s.manifests.nodes.NodeOption;
 import java.util.List;
 import java.util.Optional;
 
-/** Checks that the PLAIN user of brokers and controllers is known to their peers. */
+/** Checks that the SASL/PLAIN user of each broker and controller is known to its peers. */
 record PlaintextInterBroker(KafkaCluster cluster, Reporter reporter) {
   private static final String MECHANISM = "PLAIN";
   private static final String MODULE = "org.apache.kafka.common.security.plain.PlainLoginModule";
@@ -89,7 +89,10 @@ record PlaintextInterBroker(KafkaCluster cluster, Reporter reporter) {
         .filter(each -> !hasHandler && each.jaas().fault().isEmpty());
   }
 
-  /** Returns the only PLAIN login module, which has both the own user and the known users. */
+  /**
+   * Returns the PLAIN login module if there is exactly one. It defines both the node's own
+   * credentials and the users that the node accepts.
+   */
   private static Optional<Module> module(JaasSource text, PeerListener peer) {
     List<Module> modules = text.modules(peer.listener()).stream()
         .filter(module -> module.type().equals(MODULE))

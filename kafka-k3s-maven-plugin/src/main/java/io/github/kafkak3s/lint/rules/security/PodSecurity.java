@@ -15,11 +15,11 @@ import java.util.Set;
 import java.util.function.Consumer;
 
 /**
- * Checks a pod template for Linux against the Pod Security Standards {@code baseline} and
- * {@code restricted}, as Pod Security admission does (Kubernetes page "Pod Security Standards").
+ * Checks a Linux pod template against the {@code baseline} and {@code restricted} levels, as Pod
+ * Security admission does (Kubernetes documentation, "Pod Security Standards").
  */
 final class PodSecurity {
-  /** The newest version of the standards. */
+  /** Sentinel for the latest version of the Pod Security Standards. */
   static final int LATEST = 999;
 
   private static final int PROBES_WITHOUT_HOST = 34;
@@ -59,19 +59,19 @@ final class PodSecurity {
   }
 
   /**
-   * A violation of the standards.
+   * A violation of the Pod Security Standards.
    *
-   * @param container the container's name; empty for a field of the pod
-   * @param what the field and its value, for messages
-   * @param place the field; for a container the key of its list
+   * @param container the container's name, or an empty string for a pod-level field
+   * @param what the field and its value, as shown in messages
+   * @param place the source location of the field, or of the container list for a container's field
    */
   record Violation(String container, String what, Place place) {}
 
   /**
-   * Returns the distinct violations of a pod template, those of containers first.
+   * Returns the distinct violations of a pod template, with container violations first.
    *
-   * @param isRestricted whether the level is {@code restricted}, else {@code baseline}
-   * @param version the minor version of Kubernetes that defines the standards, or {@link #LATEST}
+   * @param isRestricted true for the {@code restricted} level, false for {@code baseline}
+   * @param version the Kubernetes minor version of the standards, or {@link #LATEST}
    */
   static Set<Violation> violations(Workload workload, boolean isRestricted, int version) {
     PodSecurity security = new PodSecurity(workload, isRestricted, version);
@@ -169,7 +169,7 @@ final class PodSecurity {
     }
   }
 
-  /** Fields of the container override those of the pod. */
+  /** Checks a container's user and seccomp settings. Container fields override pod fields. */
   private void user(YamlNode context, Consumer<String> own) {
     if (!hasUserNamespace()) {
       if (!either(context, "runAsNonRoot").equals("true")) {
@@ -225,7 +225,7 @@ final class PodSecurity {
     return text.isEmpty() ? context(workload.podSpec()).textAt(path) : text;
   }
 
-  /** Returns the security context of a pod or container; an empty one where it has none. */
+  /** Returns the security context of a pod or container, or an empty map if it has none. */
   private static YamlNode context(YamlMap owner) {
     return owner.get("securityContext").orElse(owner.emptyMap());
   }

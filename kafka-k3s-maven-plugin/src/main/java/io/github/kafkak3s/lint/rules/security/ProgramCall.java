@@ -18,7 +18,7 @@ import java.util.Optional;
  * @param command the call
  */
 record ProgramCall(Container container, Command command) {
-  /** Returns the calls of a node's init containers and of its Kafka container, in order. */
+  /** Returns the programs that a node's init containers and Kafka container run, in order. */
   static List<ProgramCall> of(KafkaNode node) {
     List<ProgramCall> calls = new ArrayList<>();
     for (ContainerRun run : node.runs()) {
@@ -38,7 +38,9 @@ record ProgramCall(Container container, Command command) {
     return List.copyOf(calls);
   }
 
-  /** Returns the mount of a word that is a known path. */
+  /**
+   * Returns the volume mount that contains an argument, if the argument is a known absolute path.
+   */
   Optional<Container.Mount> mountOf(Command.Word word) {
     String path = word.text().known().orElse("");
     return path.startsWith("/") ? container.mountOf(path) : Optional.empty();

@@ -15,9 +15,12 @@ import java.util.Locale;
 import java.util.Optional;
 import java.util.Set;
 
-/** KK8015: SCRAM credentials are in the metadata, which is readable only after authentication. */
+/**
+ * KK8015: reports SCRAM between Kafka nodes that cannot work. SCRAM credentials are stored in the
+ * metadata, which a node can read only after it has authenticated.
+ */
 public final class ScramOnController implements LintRule {
-  /** Flags of {@code kafka-storage format} with a value. */
+  /** The flags of {@code kafka-storage format} that take a value. */
   private static final Set<String> VALUED =
       Set.of("-t", "--cluster-id", "-c", "--config", "-f", "--feature", "-r", "--release-version");
 
@@ -41,7 +44,8 @@ public final class ScramOnController implements LintRule {
   }
 
   /**
-   * Returns whether a script can add the first SCRAM user: it has to authenticate without SCRAM.
+   * Returns whether a client listener accepts connections without SCRAM, which a script needs in
+   * order to add the first SCRAM user.
    */
   private static boolean acceptsOtherMechanism(KafkaNode node) {
     for (NodeListener listener : node.listeners()) {
@@ -63,7 +67,10 @@ public final class ScramOnController implements LintRule {
         : Optional.empty();
   }
 
-  /** Several controllers authenticate to each other; a single one does not. */
+  /**
+   * Reports SCRAM on the controller listener if there are several controllers, which must
+   * authenticate to each other.
+   */
   private static void controllers(
       KafkaCluster cluster, PeerListener peer, NodeOption scram, Reporter reporter) {
     if (cluster.controllers().size() > 1) {
@@ -100,7 +107,10 @@ public final class ScramOnController implements LintRule {
     }
   }
 
-  /** The entrypoints of apache/kafka and cp-kafka add no credentials, that of Bitnami does. */
+  /**
+   * Returns whether a disk is formatted without SCRAM credentials. The entrypoints of apache/kafka
+   * and cp-kafka add none, while Bitnami's entrypoint does.
+   */
   private static boolean lacksCredentials(KafkaImage image, FormatCommand format) {
     return switch (format.by()) {
       case IMAGE -> image.takesEveryVariable();

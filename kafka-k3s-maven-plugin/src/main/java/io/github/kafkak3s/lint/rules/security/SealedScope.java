@@ -10,7 +10,10 @@ import io.github.kafkak3s.manifests.objects.SecretSource;
 import io.github.kafkak3s.manifests.objects.Workload;
 import java.util.List;
 
-/** KK8019: a controller creates a Secret with another name or namespace than the pods use. */
+/**
+ * KK8019: reports a SealedSecret or similar resource that creates its Secret under a different name
+ * or namespace than the pods use.
+ */
 public final class SealedScope implements LintRule {
   private static final String PREFIX = "sealedsecrets.bitnami.com/";
 
@@ -39,7 +42,10 @@ public final class SealedScope implements LintRule {
     }
   }
 
-  /** A sealed value can be decrypted only for its name and namespace (Sealed Secrets, "Scopes"). */
+  /**
+   * Reports a SealedSecret whose name or namespace differs from its template. A sealed value can be
+   * decrypted only under the name and namespace that it was sealed for (Sealed Secrets, "Scopes").
+   */
   private static void checkScope(K8sObject object, Reporter reporter) {
     boolean isForAll = isScope(object, "cluster-wide");
     for (String field : List.of("name", "namespace")) {
@@ -68,7 +74,10 @@ public final class SealedScope implements LintRule {
             .equals("true");
   }
 
-  /** Reports a source whose Secret almost matches a reference that no other object satisfies. */
+  /**
+   * Reports a resource whose Secret would satisfy an unresolved reference, except for its namespace
+   * or target name.
+   */
   private static void needed(
       Workload workload, Reference reference, SecretSource source, Reporter reporter) {
     String namespace = workload.object().namespace();

@@ -10,7 +10,7 @@ import io.github.kafkak3s.manifests.objects.K8sObject;
 import java.util.List;
 import java.util.Optional;
 
-/** KK8005: a committed credential stays in the history of the repository. */
+/** KK8005: reports a plain Secret manifest. A committed credential stays in the Git history. */
 public final class SecretInGit implements LintRule {
   @Override
   public void check(ManifestModel bundle, Reporter reporter) {

@@ -20,14 +20,17 @@ import java.util.Set;
 import java.util.function.IntFunction;
 import java.util.regex.Pattern;
 
-/** KK8016: a password in an object that is not protected like a Secret. */
+/**
+ * KK8016: reports a plain-text password in a ConfigMap, environment variable, command line or
+ * annotation.
+ */
 public final class SecretInPlainSight implements LintRule {
   private static final List<String> NAMES = List.of("password", "passwd", "passphrase");
 
-  /** The text that an init container of Bitnami's charts replaces by a password. */
+  /** The placeholder that an init container in Bitnami's charts replaces with the real password. */
   private static final String REPLACED = "password-placeholder";
 
-  /** Other programs may have credentials for Kafka. */
+  /** Matches settings that concern Kafka, since other programs may hold Kafka credentials too. */
   private static final Pattern KAFKA = Pattern.compile("(?i)kafka|sasl\\.");
 
   private static final Set<String> NO_PASSWORDS = Set.of("true", "false", "null", "none");
@@ -81,7 +84,10 @@ public final class SecretInPlainSight implements LintRule {
     }
   }
 
-  /** Checks a value: all of it if its name is that of a password, else its {@code password=…}. */
+  /**
+   * Checks a value for passwords. If its name indicates a password, the whole value is checked;
+   * otherwise it is searched for {@code password=…}.
+   */
   private static void text(
       Reporter reporter,
       String where,
@@ -117,12 +123,18 @@ public final class SecretInPlainSight implements LintRule {
     }
   }
 
-  /** A trust store holds public certificates: its password often is as public. */
+  /**
+   * Returns whether a name refers to a trust store. Trust stores hold public certificates, so their
+   * passwords are often not secret.
+   */
   private static boolean isForTrust(String name) {
     return name.contains("truststore") && !name.contains("keystore");
   }
 
-  /** Returns whether a value is a literal: no reference, path, flag or placeholder. */
+  /**
+   * Returns whether a value is a literal password rather than a reference, path, boolean or
+   * placeholder.
+   */
   private static boolean isPassword(String text) {
     String value = text.strip();
     return !value.isEmpty()

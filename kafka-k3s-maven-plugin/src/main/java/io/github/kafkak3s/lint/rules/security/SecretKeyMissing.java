@@ -20,7 +20,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 
-/** KK8018: a reference to a key that the Secret does not have. */
+/** KK8018: reports a reference to a key that the Secret does not have. */
 public final class SecretKeyMissing implements LintRule {
   @Override
   public void check(ManifestModel bundle, Reporter reporter) {
@@ -68,8 +68,8 @@ public final class SecretKeyMissing implements LintRule {
    * A reference to a key of a Secret.
    *
    * @param secret the Secret's name
-   * @param by the referring field or option, for messages
-   * @param place the place of the reference
+   * @param by the referring field or property, as shown in messages
+   * @param place the source location of the reference
    */
   private record KeyReference(String secret, String key, String by, Place place) {}
 
@@ -99,7 +99,10 @@ public final class SecretKeyMissing implements LintRule {
         .related(found.get(0).object().place(), "has " + String.join(", ", keys)));
   }
 
-  /** Returns the Secret key behind the path in an option or variable, for volumes without items. */
+  /**
+   * Returns the Secret key that a file path refers to. Only non-optional Secret volumes without
+   * {@code items} are considered.
+   */
   private static Optional<KeyReference> needed(
       KafkaNode node, String path, String by, Place place) {
     Optional<Mount> mount = node.container().mountOf(path);

@@ -7,7 +7,10 @@ import io.github.kafkak3s.manifests.nodes.KafkaNode;
 import io.github.kafkak3s.manifests.objects.Container.Mount;
 import io.github.kafkak3s.manifests.objects.Workload;
 
-/** KK8007: a Secret volume is in memory, but a copy on an emptyDir is on disk. */
+/**
+ * KK8007: reports a Secret that is copied to a disk-backed emptyDir. The Secret volume itself is
+ * kept in memory.
+ */
 public final class SecretOnDisk implements TemplateRule {
   @Override
   public void check(KafkaNode node, Reporter reporter) {

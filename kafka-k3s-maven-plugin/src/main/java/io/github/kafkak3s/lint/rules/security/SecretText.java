@@ -7,12 +7,12 @@ import io.github.kafkak3s.manifests.start.WrittenText;
 import java.util.List;
 
 /**
- * A key of a Secret manifest with readable content, which no message may contain.
+ * An entry of a Secret manifest with readable content. The value must never appear in a message.
  *
  * @param key the key
- * @param place the place of the key
+ * @param place the source location of the key
  * @param written the value as written
- * @param text the decoded value; the value as written if it is not base64
+ * @param text the decoded value, or the value as written if it is not base64
  */
 record SecretText(String key, Place place, String written, String text) {
   /**
@@ -33,12 +33,15 @@ record SecretText(String key, Place place, String written, String text) {
         .toList();
   }
 
-  /** Templates, {@code envsubst}, and whatever else cannot be read. */
+  /**
+   * Returns whether a value is a template, has an {@code envsubst} variable or is otherwise
+   * unreadable.
+   */
   private static boolean isReplaced(String text) {
     return text.contains("{{") || text.contains("${") || !WrittenText.isReadable(text);
   }
 
-  /** Returns whether it is a private key or a key store. */
+  /** Returns whether the value is a private key or a key store. */
   boolean isKey() {
     // The first bytes of JKS (FE ED FE ED) and of PKCS #12 (an ASN.1 sequence) in base64.
     boolean isStore = written.startsWith("/u3+7Q")

@@ -18,13 +18,16 @@ import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-/** Checks whether anything in a bundle uses a Secret. In doubt, the Secret counts as used. */
+/**
+ * Determines whether anything in a bundle uses a Secret. If that is uncertain, the Secret counts as
+ * used.
+ */
 record SecretUse(ManifestModel bundle, K8sObject secret) {
-  /** Programs that do not read the content of files. */
+  /** Programs that move or list files without interpreting their content. */
   private static final Set<String> MOVERS =
       Set.of("cp", "mv", "install", "mkdir", "chmod", "chown", "chgrp", "ls", "echo", "rm");
 
-  /** Options for keys, credentials and config providers. */
+  /** Prefixes of the properties for keys, credentials and config providers. */
   private static final List<String> OPTIONS =
       List.of("ssl.", "sasl.", "listener.name.", "config.providers", "super.users");
 
@@ -48,7 +51,7 @@ record SecretUse(ManifestModel bundle, K8sObject secret) {
     return texts(object.node(), "metadata").anyMatch(secret.name()::equals);
   }
 
-  /** Returns all texts of a map, except those of one field. */
+  /** Returns all strings in a YAML map, skipping the given field. */
   private static Stream<String> texts(YamlMap map, String except) {
     return map.entries().stream()
         .filter(entry -> !entry.name().equals(except))
@@ -86,7 +89,9 @@ record SecretUse(ManifestModel bundle, K8sObject secret) {
     return false;
   }
 
-  /** Returns whether an init container reads the Secret, or Kafka reads its copies. */
+  /**
+   * Returns whether an init container reads the Secret, or copies it to a volume that Kafka reads.
+   */
   private boolean readsCopy(KafkaNode node, Container init) {
     List<ProgramCall> calls = ProgramCall.of(node).stream()
         .filter(call -> call.container().equals(init))
@@ -138,7 +143,7 @@ record SecretUse(ManifestModel bundle, K8sObject secret) {
             OPTIONS.stream().anyMatch(fact.name()::startsWith) || isNamedIn(fact.raw(), path));
   }
 
-  /** Returns whether a text contains the directory of the files or the name of one. */
+  /** Returns whether a text mentions the Secret's mount path or any of its keys. */
   private boolean isNamedIn(String text, String path) {
     return text.contains(path) || ConfigKey.of(secret).keySet().stream().anyMatch(text::contains);
   }

@@ -6,7 +6,7 @@ import java.util.LinkedHashSet;
 import java.util.Set;
 import java.util.stream.Collectors;
 
-/** The Secrets in the volumes of a pod. */
+/** Finds the Secrets that a pod's volumes contain. */
 public final class SecretVolumes {
   private SecretVolumes() {}
 

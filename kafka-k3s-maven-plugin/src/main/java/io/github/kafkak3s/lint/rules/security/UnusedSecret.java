@@ -8,9 +8,9 @@ import io.github.kafkak3s.manifests.objects.ConfigKey;
 import io.github.kafkak3s.manifests.objects.K8sObject;
 import java.util.Set;
 
-/** KK8002: a Secret that nothing reads, even if it is mounted or copied. */
+/** KK8002: reports a Secret that nothing reads, even if it is mounted or copied. */
 public final class UnusedSecret implements LintRule {
-  /** Other types are for Kubernetes itself. */
+  /** The Secret types to check. Kubernetes itself consumes the other types. */
   private static final Set<String> TYPES =
       Set.of("", "Opaque", "kubernetes.io/tls", "kubernetes.io/basic-auth");
 

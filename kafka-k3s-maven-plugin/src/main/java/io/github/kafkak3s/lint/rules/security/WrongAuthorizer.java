@@ -9,7 +9,7 @@ import io.github.kafkak3s.manifests.nodes.NodeOption;
 import java.util.Optional;
 import java.util.Set;
 
-/** KK8014: authorizers that store their ACLs in ZooKeeper. */
+/** KK8014: reports a ZooKeeper-based authorizer on a KRaft node. */
 public final class WrongAuthorizer implements NodeRule {
   private static final Set<String> OLD =
       Set.of("kafka.security.authorizer.AclAuthorizer", "kafka.security.auth.SimpleAclAuthorizer");

@@ -1,2 +1,2 @@
-/** The rules of area 8 of the catalogue: secrets, listeners and pod security. */
+/** Security rules (KK80xx): secrets, listener security and pod security. */
 package io.github.kafkak3s.lint.rules.security;

@@ -16,12 +16,12 @@ import io.github.kafkak3s.manifests.nodes.NodeOption;
 import io.github.kafkak3s.manifests.start.BrokerDetector;
 import java.util.Optional;
 
-/** KK6008: brokers whose log directories are not on a persistent volume. */
+/** KK6008: reports brokers whose log directories are not on a persistent volume. */
 public final class EphemeralData implements ClusterRule {
-  /** Where the images of Kafka have a directory that their user may write to. */
+  /** The data directory that the Kafka user can write to in the Kafka images. */
   private static final String DATA = "/var/lib/kafka/data";
 
-  /** Where Bitnami's image keeps its data, and looks for the cluster id of a disk. */
+  /** The directory in which Bitnami's image keeps its data and looks for an existing cluster id. */
   private static final String OF_BITNAMI = "/bitnami/kafka";
 
   @Override
@@ -42,7 +42,7 @@ public final class EphemeralData implements ClusterRule {
     }
   }
 
-  /** Reports nodes of an own image without any volume for data, whatever their roles. */
+  /** Reports nodes with a custom image and unknown roles that have no persistent volume at all. */
   private static void unknown(Reporter reporter, KafkaCluster cluster) {
     for (KafkaNode node : cluster.others()) {
       if (!node.image().isKnown()
@@ -55,7 +55,7 @@ public final class EphemeralData implements ClusterRule {
   }
 
   /**
-   * Reports a command that deletes a log directory at every start; the caller adds the consequence.
+   * Reports a command that deletes a log directory on every start. The caller adds the consequence.
    */
   public static Reporter.FindingBuilder emptied(
       KafkaNode node, DeletedLogDirectory emptied, Reporter reporter) {
@@ -76,7 +76,7 @@ public final class EphemeralData implements ClusterRule {
     boolean isGoneWithPod =
         directory.kind() == Kind.EMPTY_DIR || !directory.path().startsWith("/");
     String log = "the log directory of " + broker.workload().displayName();
-    // An unknown image may keep its data on a claim that is read-only by mistake.
+    // An unknown image may keep its data on a PVC that is mounted read-only by mistake.
     boolean mayBeOnClaim = !directory.path().startsWith("/")
         && PersistentMount.of(broker).filter(claim -> claim.mount().readOnly()).isPresent();
     onNoVolume(broker, directory, log, reporter)
@@ -91,10 +91,9 @@ public final class EphemeralData implements ClusterRule {
   }
 
   /**
-   * Reports a log directory that is on no volume which survives the pod; the caller adds the
-   * consequence.
+   * Reports a log directory that is not on a persistent volume. The caller adds the consequence.
    *
-   * @param what the directory in words
+   * @param what the description of the directory in the message
    */
   public static Reporter.FindingBuilder onNoVolume(
       KafkaNode node, LogDirectory directory, String what, Reporter reporter) {
@@ -132,7 +131,8 @@ public final class EphemeralData implements ClusterRule {
               ? ""
               : ", and set %s to %s/data".formatted(option(directory), OF_BITNAMI));
     }
-    // Any option in a variable would take all of the image's defaults away.
+    // Do not suggest log.dirs: setting any property in a variable discards all of the image's
+    // defaults.
     if (node.image().isOfApache()
         && node.declared().all().stream().noneMatch(NodeOption::isWritten)) {
       return "mount %s at %s, with subPath: logs".formatted(aClaim(node), directory.path());
@@ -147,14 +147,20 @@ public final class EphemeralData implements ClusterRule {
     return LogDirOutsideVolume.isMetadata(directory) ? directory.fact().name() : "log.dirs";
   }
 
-  /** With a claim, a Deployment starts the next broker on the disk of the last one (KK2120). */
+  /**
+   * Returns the kind of PVC to recommend. Only a bare Pod gets a plain PVC, because a Deployment
+   * would start the new broker on the old broker's disk (KK2120).
+   */
   private static String aClaim(KafkaNode broker) {
     return broker.workload().object().is("Pod")
         ? "a persistentVolumeClaim"
         : "a claim of volumeClaimTemplates";
   }
 
-  /** A single broker may be for tests, unless a volume shows that its records are to be kept. */
+  /**
+   * Returns whether the cluster may be a throwaway test setup: a single broker with no persistent
+   * volume.
+   */
   private static boolean mayBeTemporary(KafkaCluster cluster, KafkaNode broker) {
     return cluster.isSingle()
         && PersistentMount.of(broker).isEmpty()
