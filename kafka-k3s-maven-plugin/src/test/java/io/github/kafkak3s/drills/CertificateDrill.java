@@ -3,7 +3,10 @@ package io.github.kafkak3s.drills;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
-/** Certificates of minutes, with three nodes that are brokers and controllers. */
+/**
+ * End-to-end test of renewing short-lived certificates on three combined broker and controller
+ * nodes.
+ */
 @OnCluster
 class CertificateDrill {
   @RegisterExtension

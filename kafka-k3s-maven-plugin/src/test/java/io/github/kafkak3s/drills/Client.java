@@ -5,7 +5,10 @@ import java.io.InputStream;
 import java.io.UncheckedIOException;
 import java.util.Base64;
 
-/** A Deployment of {@link ClientProgram}, which mounts a Secret as docs/security.md says. */
+/**
+ * A Deployment that runs {@link ClientProgram} and mounts a user's Secret as described in
+ * docs/security.md.
+ */
 final class Client {
   private static final String MANIFESTS = """
       apiVersion: v1
@@ -58,7 +61,10 @@ final class Client {
     this.name = name;
   }
 
-  /** Starts a client with the client.properties of a Secret, without waiting for it. */
+  /**
+   * Starts a client that uses the client.properties from a Secret. Does not wait for it to be
+   * ready.
+   */
   static Client start(Project project, Namespace namespace, String name, String secret) {
     String type = ClientProgram.class.getName();
     String path = type.replace('.', '/') + ".class";
@@ -73,13 +79,13 @@ final class Client {
     return new Client(namespace, name);
   }
 
-  /** Waits until the client can write and all replicas are in sync, and reads the topic back. */
+  /** Waits until the client can write and all replicas are in sync, then reads the topic back. */
   Count count() {
     questions++;
     String ask = "touch /tmp/question-%1$s; cat /tmp/answer-%1$s".formatted(questions);
     StringBuilder answer = new StringBuilder();
     Wait.until(name + " writes to all partitions and reads them back", () -> {
-      // A new process has forgotten what was acknowledged, and answers no question but the first.
+      // A restarted client has lost its acknowledged records and only answers the first request.
       if (questions > 1 && exec("ls /tmp").lines().noneMatch("answer-1"::equals)) {
         throw new IllegalStateException(name + " has restarted, and lost its count");
       }

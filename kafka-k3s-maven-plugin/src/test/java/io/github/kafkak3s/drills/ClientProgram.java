@@ -24,9 +24,9 @@ import org.apache.kafka.common.serialization.StringDeserializer;
 import org.apache.kafka.common.serialization.StringSerializer;
 
 /**
- * Runs in a pod with Kafka's image, as a single class file. Writes 20 numbered records a second
- * with acks=all. When a file {@code /tmp/question-N} appears, it reads the whole topic and writes a
- * {@link Count} to {@code /tmp/answer-N}; N counts from 1.
+ * A test client that runs as a single class file in a pod with the Kafka image. It produces 20
+ * numbered records per second with acks=all. When the file {@code /tmp/question-N} appears, it
+ * reads the whole topic and writes a {@link Count} to {@code /tmp/answer-N}. N starts at 1.
  */
 public final class ClientProgram {
   static final String TOPIC = "drill";
@@ -35,7 +35,7 @@ public final class ClientProgram {
 
   private final Properties connection;
 
-  /** Tells the records of this process from those of other clients. */
+  /** The record key, which distinguishes this process's records from other clients' records. */
   private final String key = UUID.randomUUID().toString();
 
   private final BitSet acknowledged = new BitSet();
@@ -51,7 +51,7 @@ public final class ClientProgram {
     this.connection = connection;
   }
 
-  /** Takes the path of a client.properties. */
+  /** Runs the client. The only argument is the path of a client.properties file. */
   public static void main(String[] arguments) throws IOException, InterruptedException {
     Properties connection = new Properties();
     try (Reader file = Files.newBufferedReader(Path.of(arguments[0]))) {
@@ -71,7 +71,10 @@ public final class ClientProgram {
     }
   }
 
-  /** Sends until a record fails, as before the user exists. A new producer then goes on. */
+  /**
+   * Produces until a send fails, for example because the user does not exist yet. The caller then
+   * retries with a new producer.
+   */
   private void produce() throws InterruptedException {
     Properties options = options(
         Map.of("acks", "all", "delivery.timeout.ms", "3600000", "metadata.max.age.ms", "30000"));
@@ -125,7 +128,10 @@ public final class ClientProgram {
     }
   }
 
-  /** Waits until each partition acknowledges a new record and has all replicas in sync. */
+  /**
+   * Counts the records, after waiting until every partition acknowledges a new record and is fully
+   * in sync.
+   */
   private String count() throws InterruptedException {
     int before = sent;
     log("waits until each partition acknowledges a record");
@@ -165,7 +171,7 @@ public final class ClientProgram {
     return count;
   }
 
-  /** Returns the numbers of this client's records in the topic. */
+  /** Returns the sequence numbers of this client's records in the topic. */
   private BitSet read() {
     Properties options = options(Map.of("auto.offset.reset", "earliest"));
     options.remove("group.id");

@@ -8,15 +8,17 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.concurrent.TimeUnit;
 
-/** A program that was started. It writes to files, so that it never waits for a reader. */
+/** A running child process. Its output goes to files, so it never blocks on a full pipe. */
 final class Command implements AutoCloseable {
   /**
-   * How a program ended.
+   * The exit status and output of a process.
    *
-   * @param line the program and its arguments
+   * @param line the command line
    */
   record Result(String line, int status, String output, String errors) {
-    /** Returns the standard output, or fails with all that the program printed. */
+    /**
+     * Returns the standard output, or fails with the full output if the exit status is not zero.
+     */
     String orFail() {
       if (status != 0) {
         throw new AssertionError(toString());
@@ -57,7 +59,7 @@ final class Command implements AutoCloseable {
     return process.isAlive();
   }
 
-  /** Waits for the end of the program. */
+  /** Waits for the process to exit. */
   Result finish() {
     try {
       if (!process.waitFor(Wait.TIMEOUT.toSeconds(), TimeUnit.SECONDS)) {
@@ -72,7 +74,7 @@ final class Command implements AutoCloseable {
     }
   }
 
-  /** Ends the program and its children. */
+  /** Kills the process and its children. */
   @Override
   public void close() {
     process.descendants().forEach(ProcessHandle::destroyForcibly);

@@ -3,7 +3,10 @@ package io.github.kafkak3s.drills;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
-/** Certificates of minutes, with three dedicated controllers and a broker: none has the agent. */
+/**
+ * End-to-end test of renewing short-lived certificates on three dedicated controllers and one
+ * broker, none of which runs the Java agent.
+ */
 @OnCluster
 class ControllerCertificateDrill {
   @RegisterExtension

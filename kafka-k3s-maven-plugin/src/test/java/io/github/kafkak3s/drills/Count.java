@@ -1,18 +1,19 @@
 package io.github.kafkak3s.drills;
 
 /**
- * What a client has counted since it was last asked.
+ * A client's record statistics since the previous count.
  *
- * @param acknowledged the records that brokers acknowledged with acks=all
- * @param read those of them that a consumer read back
- * @param lost the acknowledged records that a consumer did not read, also of earlier counts
- * @param failed the records whose send ended with an error that the producer does not retry
- * @param pauseMillis the longest time in which a partition acknowledged nothing
+ * @param acknowledged the number of records that brokers acknowledged with acks=all
+ * @param read the number of those records that a consumer read back
+ * @param lost the number of acknowledged records that a consumer could not read, including records
+ * from earlier counts
+ * @param failed the number of sends that failed with a non-retriable error
+ * @param pauseMillis the longest gap between acknowledgements on any partition
  */
 record Count(long acknowledged, long read, long lost, long failed, long pauseMillis) {
   static final Count NONE = new Count(0, 0, 0, 0, 0);
 
-  /** Reads an answer of {@link ClientProgram}. */
+  /** Parses a result line from {@link ClientProgram}. */
   static Count parse(String line) {
     String[] numbers = line.strip().split(" ", -1);
     return new Count(

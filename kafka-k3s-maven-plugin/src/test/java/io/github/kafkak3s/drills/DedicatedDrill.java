@@ -6,7 +6,10 @@ import org.junit.jupiter.api.Order;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
-/** Controllers in pods of their own. One broker shows whether the cluster keeps its metadata. */
+/**
+ * End-to-end test with dedicated controllers. A single broker is used to check that the cluster
+ * keeps its metadata.
+ */
 @OnCluster
 class DedicatedDrill {
   private static final String CONTROLLER = "kafka-controllers-";
@@ -38,7 +41,8 @@ class DedicatedDrill {
     drill.play("lost disk of a dedicated controller, the active one", Restarts.of(pod), () -> {
       drill.crashAndLoseDisk(pod);
       drill.awaitStatus();
-      // Such a pod is ready once its port is open: that does not show that it has joined.
+      // A controller pod is ready once its port is open, which does not prove that it joined the
+      // quorum.
       Wait.until(
           pod + " has copied the metadata of the topic",
           () -> !drill
@@ -48,7 +52,7 @@ class DedicatedDrill {
     });
   }
 
-  /** No drill, but the proof that a drill can fail. */
+  /** Checks the test harness itself: the client must detect deleted records. */
   @Test
   @Order(90)
   void theClientNoticesLostRecords() {

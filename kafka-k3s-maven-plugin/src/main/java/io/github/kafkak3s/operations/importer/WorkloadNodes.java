@@ -31,7 +31,10 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.BiConsumer;
 
-/** Reads the nodes of a cluster, with their disks and options. */
+/**
+ * Reads the Kafka nodes of a cluster defined by plain workloads, including their disks and
+ * settings.
+ */
 final class WorkloadNodes {
   private static final String RACK = "broker.rack";
   private static final String MEMORY_OPTIONS = "KAFKA_HEAP_OPTS";
@@ -87,7 +90,9 @@ final class WorkloadNodes {
     return node.workload().object().name() + " " + node.index();
   }
 
-  /** Returns the ids of the nodes; where they cannot be right, those that the quorum expects. */
+  /**
+   * Returns the node ids. If they are missing or duplicated, uses the ids from the quorum voters.
+   */
   private Map<String, Integer> ids() {
     Map<String, Integer> ids = new TreeMap<>();
     Map<String, Integer> expected = new TreeMap<>();
@@ -159,7 +164,10 @@ final class WorkloadNodes {
         node.user().map(user -> Digits.number(user, 9)).orElse(0));
   }
 
-  /** Returns where a chart leaves the records on a volume; empty where kafka.yaml cannot say it. */
+  /**
+   * Returns a Helm chart's log directory relative to its volume, or an empty string if kafka.yaml
+   * cannot reuse it.
+   */
   private String logDir(KafkaNode node, LogDirectory directory) {
     boolean isOfChart = node.image() == KafkaImage.BITNAMI
         || bundle.set().objects().stream()
@@ -183,7 +191,7 @@ final class WorkloadNodes {
     return resources;
   }
 
-  /** Returns what its author has written; nothing out of a Secret. */
+  /** Returns a node's explicitly configured Kafka settings, excluding values from Secrets. */
   private Map<String, String> options(KafkaNode node) {
     boolean isSecretFile =
         node.readFile().filter(file -> file.source().is("Secret")).isPresent();

@@ -1,5 +1,5 @@
 /**
- * The kafka.yaml that means what manifests of somebody else do: their clusters, Strimzi's among
- * them, and what had to be mended or has no counterpart as comments. Reads and writes no file.
+ * Converts third-party manifests, including Strimzi resources, to an equivalent kafka.yaml.
+ * Corrected and unsupported settings become comments. This package does no file I/O.
  */
 package io.github.kafkak3s.operations.importer;

@@ -13,7 +13,9 @@ public final class Background {
     return CompletableFuture.supplyAsync(task, Background::start);
   }
 
-  /** Returns whether a task ends within some time. It goes on if not. */
+  /**
+   * Returns whether a task completes within a timeout. The task is not cancelled if it times out.
+   */
   public static boolean endsWithin(Duration time, CompletableFuture<?> task) {
     return task.handle((result, error) -> true)
         .completeOnTimeout(false, time.toMillis(), TimeUnit.MILLISECONDS)

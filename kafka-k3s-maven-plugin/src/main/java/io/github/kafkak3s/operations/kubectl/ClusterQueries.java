@@ -3,39 +3,44 @@ package io.github.kafkak3s.operations.kubectl;
 import java.time.Instant;
 import java.util.Optional;
 
-/** Read-only queries about one namespace of a cluster. May be called by several threads. */
+/**
+ * Read-only queries about one namespace of a Kubernetes cluster. Implementations are thread-safe.
+ */
 public interface ClusterQueries {
-  /** Returns the pods of the namespace as a list in JSON, which takes less time than the others. */
+  /** Returns the pods in the namespace as a JSON list. This is the fastest query. */
   QueryResult pods();
 
-  /** Returns the objects of the namespace, without Secrets, as a list in JSON. */
+  /** Returns the objects in the namespace, excluding Secrets, as a JSON list. */
   QueryResult objects();
 
-  /** Returns nodes, volumes and storage classes as a list in JSON. */
+  /** Returns the Kubernetes nodes, PersistentVolumes and StorageClasses as a JSON list. */
   QueryResult clusterObjects();
 
-  /** Returns the pods and StatefulSets of all namespaces as a list in JSON. */
+  /** Returns the pods and StatefulSets in all namespaces as a JSON list. */
   QueryResult allPods();
 
-  /** Returns the Certificates of cert-manager as a list in JSON. */
+  /** Returns the cert-manager Certificates as a JSON list. */
   QueryResult certificates();
 
-  /** Returns a certificate of a pod in PEM, after what a pod that reloads them says about each. */
+  /**
+   * Returns a PEM certificate file from a pod, preceded by the pod's certificate reload state if it
+   * has any.
+   */
   QueryResult certificate(ToolPod pod, String file);
 
   /** Returns the names of the Secrets in the first column of a table. */
   QueryResult secrets();
 
-  /** Returns the pods of CoreDNS as the table of {@code kubectl get pods -o wide}. */
+  /** Returns the CoreDNS pods in {@code kubectl get pods -o wide} format. */
   QueryResult dns();
 
-  /** Returns the last lines of the log of a container. */
+  /** Returns the tail of a container's log. */
   QueryResult log(String pod, String container, boolean isPrevious);
 
   /**
-   * Returns what Kafka says of its quorum, partitions and dynamic options, in the words of
-   * {@code kafka-metadata-quorum describe --status}, {@code kafka-topics --describe} and
-   * {@code kafka-configs --describe --entity-type brokers}.
+   * Returns Kafka's quorum state, partitions and dynamic settings, in the output formats of {@code
+   * kafka-metadata-quorum describe --status}, {@code kafka-topics --describe} and {@code
+   * kafka-configs --describe --entity-type brokers}.
    */
   QueryResult kafka(ToolPod pod);
 
@@ -45,9 +50,15 @@ public interface ClusterQueries {
    */
   QueryResult processorTime(String pod, String container);
 
-  /** Returns the source of the answers, {@code context k3s}; empty for saved ones. */
+  /**
+   * Describes the queried cluster, for example {@code context k3s}. Returns an empty string for
+   * saved output.
+   */
   String source();
 
-  /** Returns the time of the answers; empty where it is that of the newest entry in them. */
+  /**
+   * Returns the time of the queries, or empty if it must be inferred from the newest timestamp in
+   * the results.
+   */
   Optional<Instant> time();
 }

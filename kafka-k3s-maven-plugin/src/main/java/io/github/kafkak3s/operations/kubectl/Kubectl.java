@@ -16,9 +16,9 @@ import java.util.concurrent.TimeUnit;
 import java.util.stream.Stream;
 
 /**
- * Queries a cluster with {@code kubectl} and the rights of its user. Calls only {@code get},
- * {@code logs} and, for Kafka's read-only tools, {@code exec}; reads no Secret but by
- * {@link #secret}.
+ * Queries a cluster through {@code kubectl}, with the user's permissions. Uses only {@code get},
+ * {@code logs}, and {@code exec} for read-only commands. Only {@link #secret} reads the content of
+ * a Secret.
  */
 public final class Kubectl implements ClusterQueries {
   private static final String NAMESPACE_KINDS =
@@ -28,15 +28,16 @@ public final class Kubectl implements ClusterQueries {
 
   private static final String CLUSTER_KINDS = "nodes,persistentvolumes,storageclasses,namespaces";
 
-  /** The time limit of a query; of all queries together after {@link #limitedTo}. */
+  /** The timeout for a single query, or for all queries together after {@link #limitedTo}. */
   public static final Duration TIMEOUT = Duration.ofSeconds(45);
 
   private static final String PROGRAM = "/io/github/kafkak3s/inspect/inspect.jar";
 
   /**
-   * Runs the program that comes by the standard input, with two of Kafka's libraries: logging would
-   * take as long as the queries. Its JVM shares the memory limit of the broker, so its heap is
-   * small. It deletes its file, and ends with its input.
+   * Runs the jar received on standard input, with only two of Kafka's libraries on the classpath,
+   * because initializing logging would take as long as the queries. The heap is small because the
+   * JVM shares the broker's memory limit. The program deletes its jar and exits when its input
+   * closes.
    */
   private static final String SCRIPT = """
       IFS= read -r jar || exit 1
@@ -53,7 +54,10 @@ public final class Kubectl implements ClusterQueries {
         -XX:-UsePerfData -cp "$file$libraries" io.github.kafkak3s.inspect.Inspect "$file"
       """;
 
-  /** The last file is there on nodes with version 1 of cgroups, instead of the two before it. */
+  /**
+   * Prints CPU statistics. The last file is the cgroup v1 replacement for the two cgroup v2 files
+   * before it.
+   */
   private static final String NUMBERS = "nproc; cat /proc/loadavg /sys/fs/cgroup/cpu.pressure"
       + " /sys/fs/cgroup/cpu.stat /sys/fs/cgroup/cpu/cpu.stat";
 
@@ -69,9 +73,11 @@ public final class Kubectl implements ClusterQueries {
   private QueryResult current;
 
   /**
-   * @param program the program, {@code kubectl} for the one on the path
-   * @param context the context of its configuration; empty for the current one
-   * @param namespace the namespace; empty for the context's own
+   * Creates a client for one namespace.
+   *
+   * @param program the kubectl executable; {@code kubectl} searches the PATH
+   * @param context the kubeconfig context; empty for the current context
+   * @param namespace the namespace; empty for the context's default
    */
   public Kubectl(String program, String context, String namespace) {
     this(program, context, namespace, TIMEOUT, Optional.empty());
@@ -86,13 +92,13 @@ public final class Kubectl implements ClusterQueries {
     this.end = end;
   }
 
-  /** Returns the same queries with one time limit for all of them, which begins now. */
+  /** Returns a copy whose queries share one deadline, measured from now. */
   public Kubectl limitedTo(Duration time) {
     return new Kubectl(
         program, context, namespace, time, Optional.of(Instant.now().plus(time)));
   }
 
-  /** Returns the command line that chooses the cluster and the namespace. */
+  /** Returns the kubectl command with the options that select the context and namespace. */
   public List<String> command() {
     List<String> command =
         new ArrayList<>(List.of(program, "--context=" + context, "--namespace=" + namespace));
@@ -100,7 +106,7 @@ public final class Kubectl implements ClusterQueries {
     return command;
   }
 
-  /** Returns a Secret as YAML. No other query reads one. */
+  /** Returns a Secret as YAML. This is the only query that reads Secret content. */
   public QueryResult secret(String name) {
     return get("secret", name, "-o", "yaml");
   }
@@ -169,7 +175,7 @@ public final class Kubectl implements ClusterQueries {
     QueryResult current = currentContext();
     boolean isInPod = System.getenv("KUBERNETES_SERVICE_HOST") != null;
     if (current.error().contains("current-context is not set") && !isInPod) {
-      // kubectl would connect to localhost:8080.
+      // Without a context, kubectl would try localhost:8080.
       return QueryResult.none(current.error());
     }
     return call(Stream.concat(Stream.of("get"), Stream.of(arguments)).toList());
@@ -183,7 +189,7 @@ public final class Kubectl implements ClusterQueries {
 
   @Override
   public QueryResult secrets() {
-    // The table has names, types and ages. Other formats would make kubectl read the content.
+    // The table has only names, types and ages. Other formats would make kubectl fetch the content.
     return get("secrets", "--no-headers");
   }
 
@@ -191,7 +197,7 @@ public final class Kubectl implements ClusterQueries {
   public QueryResult kafka(ToolPod pod) {
     String jar = Base64.getEncoder().encodeToString(Resources.bytes(Kubectl.class, PROGRAM));
     String input = jar + "\n" + pod.options() + "\n";
-    // The rest of the time is for the queries that find out why Kafka does not answer.
+    // Reserve a fifth of the timeout for the queries that diagnose an unresponsive Kafka.
     return call(
         limit.dividedBy(5),
         input,
@@ -213,7 +219,7 @@ public final class Kubectl implements ClusterQueries {
     return call(Duration.ZERO, "", arguments);
   }
 
-  /** Runs kubectl, and ends it when no more than {@code reserve} is left of the time limit. */
+  /** Runs kubectl, and kills it when only {@code reserve} remains of the timeout. */
   private QueryResult call(Duration reserve, String input, List<String> arguments) {
     Duration timeout =
         end.map(time -> Duration.between(Instant.now(), time)).orElse(limit).minus(reserve);
@@ -232,9 +238,9 @@ public final class Kubectl implements ClusterQueries {
     try {
       CompletableFuture<String> text = read(process.getInputStream());
       CompletableFuture<String> error = read(process.getErrorStream());
-      // The program in a pod ends with its input: also where this process is killed.
+      // The program in the pod exits when its input closes, even if this process is killed.
       write(input, process.getOutputStream());
-      // A credential plugin may wait for input.
+      // A credential plugin may block waiting for input.
       if (!Background.endsWithin(timeout, CompletableFuture.allOf(process.onExit(), text, error))) {
         end(process);
         return new QueryResult(text.completeOnTimeout("", 1, TimeUnit.SECONDS).join(), late);
@@ -264,7 +270,7 @@ public final class Kubectl implements ClusterQueries {
         out.close();
       }
     } catch (IOException e) {
-      // The process ended before it read its input; the exit code tells why.
+      // The process exited before reading its input. Its exit code is reported instead.
     }
   }
 

@@ -4,13 +4,13 @@ import io.github.kafkak3s.core.diagnostics.Texts;
 import java.util.regex.Pattern;
 
 /**
- * The result of a query.
+ * The result of a cluster query.
  *
- * @param text the answer, or the part of it that was received
- * @param error the error message; empty for a complete answer
+ * @param text the output, which may be partial if there is an error
+ * @param error the error message; empty on success
  */
 public record QueryResult(String text, String error) {
-  /** Debug lines of kubectl: {@code E1221 03:10:00.000000 12 memcache.go:265] …}. */
+  /** Matches kubectl's debug lines, such as {@code E1221 03:10:00.000000 12 memcache.go:265] …}. */
   private static final Pattern DEBUG_LINE = Pattern.compile("[EWI][0-9]{4} .*\\.go:[0-9]+].*");
 
   static final String LATE = " did not respond within ";
@@ -19,7 +19,7 @@ public record QueryResult(String text, String error) {
     return new QueryResult("", error);
   }
 
-  /** Returns whether the time limit ended the query. */
+  /** Returns whether the query timed out. */
   public boolean isLate() {
     return error.contains(LATE);
   }
@@ -28,7 +28,7 @@ public record QueryResult(String text, String error) {
     return text.isBlank();
   }
 
-  /** Returns the last line of the error message that is for users. */
+  /** Returns the last line of the error message, ignoring debug lines. */
   public String lastError() {
     return Texts.visible(error
         .lines()

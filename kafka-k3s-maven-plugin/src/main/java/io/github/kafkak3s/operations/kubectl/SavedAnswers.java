@@ -13,16 +13,17 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
- * Saved answers in a directory: {@code objects.json}, {@code cluster.json}, {@code all-pods.json},
- * {@code certificates.json}, {@code certificate.pem}, {@code kube-dns.txt}, {@code quorum.txt},
- * {@code partitions.txt}, {@code options.txt}, {@code secrets.txt}, {@code cpu/<pod>.txt} and
- * {@code logs/<pod>.<container>[.previous].txt}. Only the first is required.
+ * Answers queries from kubectl output saved in a directory. The files are {@code objects.json},
+ * {@code cluster.json}, {@code all-pods.json}, {@code certificates.json}, {@code certificate.pem},
+ * {@code kube-dns.txt}, {@code quorum.txt}, {@code partitions.txt}, {@code options.txt}, {@code
+ * secrets.txt}, {@code cpu/<pod>.txt} and {@code logs/<pod>.<container>[.previous].txt}. Only
+ * {@code objects.json} is required.
  */
 public record SavedAnswers(Path directory) implements ClusterQueries {
   /** The subdirectory with the committed manifests. */
   public static final String COMMITTED = "committed";
 
-  /** Pod and container names come from a file, and must not lead out of the directory. */
+  /** Prevents path traversal, because pod and container names are read from a file. */
   private static final Pattern NAME = Pattern.compile("((logs|cpu)/)?[a-z0-9][-a-z0-9.]*");
 
   @Override

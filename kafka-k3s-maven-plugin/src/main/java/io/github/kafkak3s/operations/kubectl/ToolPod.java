@@ -13,19 +13,22 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
- * A pod to query Kafka from, as a client that connects to its broker like the other brokers do.
+ * A broker pod from which to query Kafka, connecting through the inter-broker listener.
  *
- * @param tool the path of one of Kafka's tools, which its libraries are found by
- * @param options the client properties. They name files of the pod, and hold no secret
+ * @param tool the path of a Kafka CLI tool, used to locate Kafka's libraries
+ * @param options the client properties; they reference files in the pod and contain no secrets
  */
 public record ToolPod(String pod, String container, String tool, String options) {
-  /** A cluster without a leader is reported after 15 seconds instead of a minute. */
+  /**
+   * Shortens the client timeouts so that a leaderless cluster is reported after 15 seconds instead
+   * of 60.
+   */
   private static final String TIMEOUTS = "default.api.timeout.ms=15000\nrequest.timeout.ms=10000\n";
 
   private static final Pattern CERTIFICATE =
       Pattern.compile("ssl\\.keystore\\.certificate\\.chain=\\$\\{\\w+:([^:}]+):([^:}]+)}");
 
-  /** Returns the pod of a broker; empty where the tools would need a password. */
+  /** Returns the tool pod for a broker, or empty if its inter-broker listener requires SASL. */
   public static Optional<ToolPod> of(KafkaNode node) {
     for (NodeListener listener : node.listeners()) {
 
@@ -56,12 +59,13 @@ public record ToolPod(String pod, String container, String tool, String options)
         "bootstrap.servers=" + address + "\n" + options);
   }
 
-  /** The tools present the certificate of the broker. */
+  /** Returns TLS client properties that authenticate with the broker's own certificate. */
   private static String encrypted(KafkaNode node) {
     StringJoiner options = new StringJoiner("\n", TIMEOUTS + "security.protocol=SSL\n", "\n");
     List<NodeOption> used = node.declared().all().stream()
         .filter(fact -> fact.name().startsWith("ssl.") || fact.name().startsWith("config.provider"))
-        // They have no node.jar, and read the files that the properties file names.
+        // The tools run without node.jar, so they use the certificate files from the properties
+        // file.
         .filter(fact -> !node.reloadsCertificates() || fact.origin() != OptionOrigin.ARGUMENT)
         .filter(fact -> fact.name().indexOf("password") < 0 || fact.raw().contains("${"))
         .toList();
@@ -71,8 +75,8 @@ public record ToolPod(String pod, String container, String tool, String options)
   }
 
   /**
-   * Returns the paths that the options read. Kafka rejects one that does not exist, such as that of
-   * a new listener's certificate in a pod that has not restarted yet.
+   * Filters an allowed-paths list to the paths that the settings use. Kafka rejects missing paths,
+   * such as a new listener's certificate in a pod that has not restarted yet.
    */
   private static String read(String paths, List<NodeOption> options) {
     return Stream.of(paths.split(","))

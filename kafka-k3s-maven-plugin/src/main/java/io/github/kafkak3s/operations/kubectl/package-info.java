@@ -1,2 +1,2 @@
-/** Read-only queries about a running cluster, by {@code kubectl} or from its saved answers. */
+/** Read-only queries about a running cluster, answered by {@code kubectl} or from saved output. */
 package io.github.kafkak3s.operations.kubectl;

@@ -11,13 +11,13 @@ import java.util.Optional;
 import java.util.stream.Collectors;
 
 /**
- * What the names in the pages of docs are in one cluster. There, {@code kafka-2} is the pod that
- * has a problem, and {@code kafka-0} a broker that has none.
+ * Maps the example names in runbooks to the names in a real cluster. In runbooks, {@code kafka-2}
+ * is the affected pod and {@code kafka-0} is a healthy broker.
  */
 final class PageNames {
   private static final String LABEL = "kafka-k3s/cluster";
 
-  /** The pods of the cluster in docs. */
+  /** The number of pods in the runbooks' example cluster. */
   private static final int DOCS = 3;
 
   private final CommittedManifests cluster;
@@ -26,10 +26,10 @@ final class PageNames {
   private final ToolCommands tools;
 
   /**
-   * Finds the names of a cluster.
+   * Collects the names of a cluster.
    *
-   * @param manifests its manifests, with at least one broker
-   * @param failed the pod that has a problem; by default a controller
+   * @param manifests the cluster's manifests, with at least one broker
+   * @param failed the affected pod; defaults to a controller
    */
   PageNames(ManifestModel manifests, Optional<String> failed) {
     this.cluster = new CommittedManifests(manifests);
@@ -37,7 +37,7 @@ final class PageNames {
     this.first = brokers.get(0).workload();
     List<String> controllers = new ArrayList<>();
     cluster.controllers().forEach(node -> controllers.add(node.podName()));
-    // A cluster that grows gets pods that it does not have yet.
+    // Pad a small cluster with the names that its pods would have after scaling up.
     for (int i = controllers.size(); i < DOCS; i++) {
       controllers.add(first.podName(i));
     }
@@ -70,20 +70,20 @@ final class PageNames {
     return first.object().name();
   }
 
-  /** Returns the name of the directory with its manifests. */
+  /** Returns the name of the cluster's manifest directory. */
   String directory() {
     String directory = cluster.bundle().set().directory();
     return directory.substring(directory.lastIndexOf('/') + 1);
   }
 
-  /** Returns the Secret with the certificate of brokers and controllers. */
+  /** Returns the name of the Secret that holds the broker and controller certificate. */
   String certificate() {
     String secret =
         first.volume("tls").map(volume -> volume.textAt("secret", "secretName")).orElse("");
     return secret.isEmpty() ? cluster() + "-tls" : secret;
   }
 
-  /** Returns a pod by its number in docs. */
+  /** Returns the real name of the example pod with the given ordinal. */
   String pod(int number) {
     return number < pods.size() ? pods.get(number) : first.podName(number);
   }
@@ -92,19 +92,19 @@ final class PageNames {
     return cluster.node(pod(number)).map(KafkaNode::workload).orElse(first);
   }
 
-  /** Returns the id of a pod's Kafka node. */
+  /** Returns the Kafka node id of a pod. */
   String nodeId(int number) {
     return cluster.nodeId(pod(number)).map(String::valueOf).orElse("NODE_ID");
   }
 
-  /** Returns the claims of a pod, separated by spaces. */
+  /** Returns a pod's PVC names, separated by spaces. */
   String claims(int number) {
     return workload(number).claimTemplates().stream()
         .map(claim -> claim.textAt("metadata", "name") + "-" + pod(number))
         .collect(Collectors.joining(" "));
   }
 
-  /** Returns the host name of a pod in the cluster. */
+  /** Returns a pod's fully qualified host name. */
   String host(int number) {
     String service = workload(number).subdomain();
     return String.join(

@@ -12,10 +12,10 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
- * A page of docs for one cluster. Pages are written for the cluster {@code kafka} in the namespace
- * {@code kafka}, without TLS, so that each command can be copied as it is. Here all that names this
- * cluster gets the name that it has in another one. A line that only a cluster with TLS needs is a
- * comment, {@code # with tls: …}.
+ * Adapts a runbook to a specific cluster. Runbooks are written for the cluster {@code kafka} in the
+ * namespace {@code kafka} without TLS, so that their commands can be copied as they are. This class
+ * substitutes the real names. Lines that start with {@code # with tls:} are uncommented for TLS
+ * clusters and removed otherwise.
  */
 public final class RunbookPage {
   private static final Pattern WITH_TLS = Pattern.compile("(?m)^( *)# with tls: (.*\\R)");
@@ -23,7 +23,7 @@ public final class RunbookPage {
   private static final String CLUSTER = "This is for the cluster `kafka` in the namespace `kafka`.";
   private static final int TOOL = "/opt/kafka/bin/".length();
 
-  /** What to write for each text that the pattern of the same place finds. */
+  /** The replacement function for each regular expression, in matching order. */
   private final Map<String, UnaryOperator<String>> replacements = new LinkedHashMap<>();
 
   private final PageNames names;
@@ -55,19 +55,22 @@ public final class RunbookPage {
         text -> names.cluster());
   }
 
-  /** Returns whether a page is written for a cluster of ours: it says how to print it. */
+  /**
+   * Returns whether a page is a runbook, which is the case if it contains its own {@code explain}
+   * command.
+   */
   public static boolean isRunbook(String name, String page) {
     return page.contains(PRINT + name);
   }
 
   /**
-   * Returns a page for a cluster. In place of the paragraph that says how to print it, it names the
-   * cluster.
+   * Returns a runbook adapted to a cluster. The paragraph with the {@code explain} command is
+   * replaced by a sentence that names the cluster.
    *
-   * @param name the page, {@code replace-a-disk}
-   * @param page its text
-   * @param cluster the manifests of the cluster, with at least one broker
-   * @param failed the pod that has a problem, {@code kafka-2} in the page
+   * @param name the page name, for example {@code replace-a-disk}
+   * @param page the page content
+   * @param cluster the cluster's manifests, with at least one broker
+   * @param failed the affected pod, which replaces {@code kafka-2}
    */
   public static String of(
       String name, String page, ManifestModel cluster, Optional<String> failed) {
@@ -80,7 +83,7 @@ public final class RunbookPage {
   }
 
   private String replace(String text) {
-    // One pass: a name that is written here may look like one of the page.
+    // Replace in a single pass, because a substituted name may match another pattern.
     List<UnaryOperator<String>> inOrder = List.copyOf(replacements.values());
     return Pattern.compile("(" + String.join(")|(", replacements.keySet()) + ")")
         .matcher(text)

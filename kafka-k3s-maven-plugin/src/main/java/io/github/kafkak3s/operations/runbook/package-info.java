@@ -1,2 +1,2 @@
-/** The pages of docs with the names, ports and options of one cluster. */
+/** Adapts runbook pages to the names, ports and settings of a specific cluster. */
 package io.github.kafkak3s.operations.runbook;

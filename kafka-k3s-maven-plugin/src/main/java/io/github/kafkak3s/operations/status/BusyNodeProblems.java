@@ -11,14 +11,17 @@ import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
 
 /**
- * Reports nodes and CPU limits that leave Kafka too little processor time. Then probes time out,
- * controllers elect one leader after the other, and Kafka does not respond.
+ * Reports overloaded Kubernetes nodes and CPU limits that starve Kafka of CPU. The symptoms are
+ * probe timeouts, repeated controller elections and an unresponsive Kafka.
  */
 record BusyNodeProblems(StatusContext context, KafkaState kafka) {
-  /** A controller asks twice for votes in an election that succeeds: Prospective, Candidate. */
+  /** A successful election has two voting rounds: Prospective and Candidate. */
   private static final int MAX_ELECTIONS = 2;
 
-  /** Asks the pods only where Kafka is slow: each answer takes a process in a pod. */
+  /**
+   * Queries CPU statistics only if Kafka appears slow, because each query starts a process in a
+   * pod.
+   */
   List<Problem> all() {
     List<PodState> running = context.pods(pod -> pod.runningSince().isPresent());
     if (!kafka.isLeaderless()
@@ -47,7 +50,7 @@ record BusyNodeProblems(StatusContext context, KafkaState kafka) {
     return List.copyOf(problems.values());
   }
 
-  /** Asks a pod how long it waits for a processor. */
+  /** Queries a pod's CPU wait and throttling statistics. */
   private Optional<ProcessorTime> processorTime(PodState pod) {
     return context
         .committed()
@@ -56,7 +59,10 @@ record BusyNodeProblems(StatusContext context, KafkaState kafka) {
             context.queries().processorTime(pod.name(), node.container().name()).text()));
   }
 
-  /** Without a majority, starts and elections do not end however fast the nodes are. */
+  /**
+   * Returns whether a pod appears slow. Long starts and repeated elections count only if a majority
+   * is possible, because otherwise they occur at any CPU speed.
+   */
   private boolean isSlow(PodState pod) {
     Instant since = Collections.max(
         List.of(context.lastStart().plusSeconds(30), context.time().minusSeconds(120)));
@@ -66,7 +72,7 @@ record BusyNodeProblems(StatusContext context, KafkaState kafka) {
                 || !pod.isServing() && context.isOlder(pod.runningSince(), 1));
   }
 
-  /** Returns the last probe of a pod that is not ready, if it got no answer in time. */
+  /** Returns the last probe event of an unready pod, if that probe timed out. */
   private Optional<Event> timeout(PodState pod) {
     return context.lastProbe(pod).filter(probe -> !pod.isReady() && ProcessProblems.isLate(probe));
   }

@@ -6,13 +6,15 @@ import java.util.List;
 import java.util.Locale;
 import java.util.function.UnaryOperator;
 
-/** The problems that states of the cluster show, in the words of {@code causes.yaml}. */
+/** Creates problems from the message templates in {@code causes.yaml}. */
 final class Causes {
   private static final YamlMap TABLE = KnownError.table("causes.yaml");
 
   private Causes() {}
 
-  /** Returns the problem of a row, with the values for its {@code $1} to {@code $9}. */
+  /**
+   * Returns the problem for a named template, substituting the values for {@code $1} to {@code $9}.
+   */
   static Problem of(StatusContext context, String name, Object... values) {
     return of(context::word, name, values);
   }

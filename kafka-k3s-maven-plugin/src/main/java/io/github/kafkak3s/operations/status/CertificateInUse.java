@@ -6,25 +6,29 @@ import java.util.Optional;
 import java.util.regex.Pattern;
 
 /**
- * What a pod that reloads its certificates says about one of them ({@code node.CertificateFiles}).
+ * The state of one certificate in a pod that reloads certificates, as written by {@code
+ * node.CertificateFiles}.
  *
- * @param since when it took or refused what is mounted
- * @param directory where the Secret is mounted
- * @param refusal why it refuses what is mounted; empty where it uses that
+ * @param since when the pod loaded or rejected the mounted files
+ * @param directory the mount path of the Secret
+ * @param refusal why the pod rejected the mounted files; empty if it uses them
  * @param start when the certificate in use became valid
- * @param end when that expires
+ * @param end when the certificate in use expires
  */
 record CertificateInUse(
     Instant since, String directory, Optional<String> refusal, Instant start, Instant end) {
   private static final Pattern LINE = Pattern.compile("(?m)^(\\S+) .*?certificate in ([^\\s:]+)"
       + "(?: is refused: (.*)\\. New connections|:) .*, valid from (\\S+) until (\\S+)$");
 
-  /** Returns when all pods have these files: another kubelet may bring them 90 seconds later. */
+  /**
+   * Returns the time by which all pods have these files. Other kubelets may update the mount up to
+   * 90 seconds later.
+   */
   Instant inAllPods() {
     return since.plusSeconds(90);
   }
 
-  /** Reads the lines of the state files among others. */
+  /** Parses the certificate state lines in a text, ignoring all other lines. */
   static List<CertificateInUse> all(String text) {
     return LINE.matcher(text)
         .results()

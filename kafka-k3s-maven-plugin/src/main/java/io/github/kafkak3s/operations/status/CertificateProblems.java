@@ -10,11 +10,11 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * Reports certificates that Kafka refuses, or that expire while it uses them. Pods of older
- * defaults and of other manifests keep the certificate that they started with.
+ * Reports certificates that Kafka rejects or that are expiring while in use. Pods with older
+ * defaults and pods from third-party manifests keep the certificate that they started with.
  */
 record CertificateProblems(StatusContext context) {
-  /** The end of a remedy for pods that reload their certificates. */
+  /** The suffix of a help message for pods that reload their certificates. */
   static final String NO_RESTART = ": the pods use it within two minutes, without a restart";
 
   /** The rule about certificates that expire. */
@@ -26,9 +26,9 @@ record CertificateProblems(StatusContext context) {
   private static final Duration NOTICE = Duration.ofDays(60);
 
   /**
-   * The validity of the current certificate of a cert-manager Certificate.
+   * The validity period of the current certificate of a cert-manager Certificate.
    *
-   * @param renewal when cert-manager renews it
+   * @param renewal when cert-manager renews the certificate
    */
   private record Validity(Instant start, Instant renewal, Instant end) {
     static Optional<Validity> of(K8sObject certificate) {
@@ -38,7 +38,7 @@ record CertificateProblems(StatusContext context) {
         return Optional.empty();
       }
       Duration lifetime = Duration.between(start.get(), end.get());
-      // The default of cert-manager.
+      // By default, cert-manager renews after two thirds of the lifetime.
       Instant renewal = Times.of(certificate, "status", "renewalTime")
           .filter(start.get()::isBefore)
           .orElse(start.get().plus(lifetime.multipliedBy(2).dividedBy(3)));
@@ -46,8 +46,8 @@ record CertificateProblems(StatusContext context) {
     }
 
     /**
-     * Returns when the certificate expires that a process loaded. An earlier certificate is known
-     * only by its successors: each one is issued at the renewal time of the one before.
+     * Estimates the expiry of the certificate that was current at the given time. Assumes that each
+     * certificate was issued at the renewal time of its predecessor.
      */
     Instant endFor(Instant loaded) {
       Duration period = Duration.between(start, renewal);
@@ -84,7 +84,10 @@ record CertificateProblems(StatusContext context) {
             .of(PodState.names(context.pods())));
   }
 
-  /** cert-manager renews a certificate when a third of its lifetime is left. */
+  /**
+   * Reports a certificate not managed by cert-manager once it has at most a quarter of its lifetime
+   * and 60 days left. cert-manager would have renewed it at a third.
+   */
   private Optional<Problem> overdue(CertificateInUse certificate, String secret) {
     Duration left = Duration.between(context.time(), certificate.end());
     Duration quarter = Duration.between(certificate.start(), certificate.end()).dividedBy(4);
@@ -112,7 +115,10 @@ record CertificateProblems(StatusContext context) {
         .orElse(directory);
   }
 
-  /** Returns the problem of a certificate that nothing renews by itself. */
+  /**
+   * Checks a certificate that is not renewed automatically for expiry, and for pods that still use
+   * an older certificate.
+   */
   private Optional<Problem> expiring(X509Certificate certificate) {
     Instant start = certificate.getNotBefore().toInstant();
     Instant end = certificate.getNotAfter().toInstant();
@@ -143,7 +149,7 @@ record CertificateProblems(StatusContext context) {
             + context.kubectl("describe certificate " + certificate.name())));
   }
 
-  /** Returns the problem of pods that started before the last renewal. */
+  /** Reports pods that started before the last renewal and do not reload certificates. */
   private Optional<Problem> outdated(K8sObject certificate, Validity validity) {
     String secret = certificate.node().textAt("spec", "secretName");
     List<PodState> pods = context.pods().stream()

@@ -12,12 +12,12 @@ import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-/** Reports clients that the brokers reject: for their password, or by the ACLs. */
+/** Reports clients that the brokers reject because of a wrong password or missing ACLs. */
 record ClientProblems(StatusContext context) {
   private static final int MIN_ATTEMPTS = 3;
   private static final Duration MEMORY = Duration.ofMinutes(10);
 
-  /** The first group of both patterns is the address of the client. */
+  /** Group 1 of this pattern and of {@code DENIED} is the client address. */
   private static final Pattern PASSWORD = Pattern.compile("Failed authentication with"
       + " [^/ ]*/(\\S+) .*\\((Authentication failed.*(?:credentials|password).*)\\) \\(");
 
@@ -29,7 +29,7 @@ record ClientProblems(StatusContext context) {
         .toList();
   }
 
-  /** Returns a problem for each client, by its last attempt. */
+  /** Returns one problem per rejected client, based on its last attempt. */
   private Stream<Problem> rejected(Pattern sign, Function<List<Line>, Problem> explain) {
     boolean isApplying = context
         .provisioners()
@@ -67,15 +67,15 @@ record ClientProblems(StatusContext context) {
         .help(context.committed().provisioners().stream()
             .filter(each -> each.is("Deployment"))
             .findFirst()
-            .map(each -> "if it was changed in the Secret, let Kafka have it too: "
+            .map(each -> "if it was changed in the Secret, apply it to Kafka too: "
                 + new PodDeletion(context).restart(each) + ". Then restart the client")
             .orElse("set the same password for the client and in Kafka"));
   }
 
   /**
-   * Returns whether the client has probably connected since: Kafka has got passwords and ACLs after
-   * its last attempt, or it is silent for longer than between any two attempts. A pod that is
-   * restarted doubles its pauses.
+   * Returns whether the client has probably connected since its last rejection. This is assumed if
+   * the provisioner has completed since then, or if the next retry is overdue. The estimate allows
+   * for a crashing pod's back-off doubling.
    */
   private boolean isMended(List<Line> attempts) {
     Instant last = attempts.get(attempts.size() - 1).time();
@@ -94,7 +94,7 @@ record ClientProblems(StatusContext context) {
     return isApplied || attempts.size() > 1 && expected.isBefore(context.time());
   }
 
-  /** Returns the pod of a client; its address where it is in another namespace. */
+  /** Returns the client's pod name, or its address if the pod is not in this namespace. */
   private String name(Line attempt) {
     String address = attempt.found().group(1);
     return context.live().pods().stream()

@@ -2,7 +2,7 @@ package io.github.kafkak3s.operations.status;
 
 import io.github.kafkak3s.operations.kubectl.QueryResult;
 
-/** Thrown where a cluster cannot be queried. */
+/** Thrown if the Kubernetes cluster cannot be queried. */
 public final class ClusterUnreachableException extends Exception {
   private static final long serialVersionUID = 1L;
 
@@ -13,7 +13,7 @@ public final class ClusterUnreachableException extends Exception {
     this.help = help;
   }
 
-  /** Explains a query that has failed. */
+  /** Creates an exception that explains a failed query. */
   public static ClusterUnreachableException of(QueryResult answer) {
     String error = Problem.shown(answer.lastError());
     return new ClusterUnreachableException(
@@ -21,7 +21,7 @@ public final class ClusterUnreachableException extends Exception {
         KnownError.in("kubectl", error, word -> error).orElseThrow().help());
   }
 
-  /** Returns the remedy; empty where the message already has it. */
+  /** Returns the suggested fix, or an empty string if the message already includes it. */
   public String help() {
     return help;
   }

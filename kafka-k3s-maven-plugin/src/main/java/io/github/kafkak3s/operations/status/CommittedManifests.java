@@ -15,7 +15,7 @@ import java.util.Optional;
 
 /** The committed manifests of one bundle. */
 public record CommittedManifests(ManifestModel bundle) {
-  /** The end of a help that names a field of kafka.yaml. */
+  /** The suffix of a help message that names a kafka.yaml field. */
   static final String APPLY_EDIT = " in kafka.yaml, run mvn kafka-k3s:generate, commit and apply";
 
   private static final String MANAGED_BY = "app.kubernetes.io/managed-by";
@@ -25,7 +25,7 @@ public record CommittedManifests(ManifestModel bundle) {
   /**
    * Returns the bundles in a directory that run Kafka.
    *
-   * @param name its name in messages
+   * @param name the directory name to use in messages
    */
   public static List<CommittedManifests> find(Path directory, String name, Findings findings) {
     return ManifestSource.find(directory, name, findings).stream()
@@ -38,7 +38,7 @@ public record CommittedManifests(ManifestModel bundle) {
     return new CommittedManifests(ManifestModel.of(set, LintContext.NONE, new OptionCatalogues()));
   }
 
-  /** Returns the name of its directory, by which {@code kafka-k3s.environment} selects it. */
+  /** Returns the bundle's directory name, which {@code kafka-k3s.environment} matches. */
   public String environment() {
     return Path.of(directory()).getFileName().toString();
   }
@@ -48,7 +48,7 @@ public record CommittedManifests(ManifestModel bundle) {
     return bundle.set().directory().isEmpty() ? "." : bundle.set().directory();
   }
 
-  /** Returns the namespace of Kafka; empty where the manifests set none. */
+  /** Returns Kafka's namespace, or an empty string if the manifests do not set it. */
   public String namespace() {
     return kafka().isEmpty() ? "" : kafka().get(0).object().namespace();
   }
@@ -71,8 +71,8 @@ public record CommittedManifests(ManifestModel bundle) {
   }
 
   /**
-   * Returns the namespace and name of the cluster, {@code kafka/kafka}; where no label has its
-   * name, that of its first workload.
+   * Returns the cluster's namespace and name, for example {@code kafka/kafka}. Uses the first
+   * workload's name if there is no cluster label.
    */
   String name() {
     if (bundle.clusters().isEmpty()) {
@@ -85,7 +85,7 @@ public record CommittedManifests(ManifestModel bundle) {
         : first.namespace() + "/" + label;
   }
 
-  /** Returns the workloads that run Kafka; all workloads where Kafka is not recognized. */
+  /** Returns the workloads that run Kafka, or all workloads if none is recognized as Kafka. */
   List<Workload> kafka() {
     return bundle.nodes().isEmpty() ? bundle.workloads() : bundle.kafkaWorkloads();
   }
@@ -97,14 +97,17 @@ public record CommittedManifests(ManifestModel bundle) {
         .toList();
   }
 
-  /** Returns the other Deployments, such as an exporter. */
+  /** Returns the Deployments that do not run Kafka, such as an exporter. */
   List<Workload> companions() {
     return bundle.workloads().stream()
         .filter(each -> each.object().is("Deployment") && !kafka().contains(each))
         .toList();
   }
 
-  /** Returns what creates topics and users: a Deployment, in older bundles a Job. */
+  /**
+   * Returns the provisioner workloads, which create topics and users: a Deployment, or a Job in
+   * older bundles.
+   */
   List<K8sObject> provisioners() {
     String[] label = {"spec", "template", "metadata", "labels", PROVISION};
     return bundle.workloads().stream()
@@ -113,12 +116,15 @@ public record CommittedManifests(ManifestModel bundle) {
         .toList();
   }
 
-  /** Returns whether an object of a kind is committed. */
+  /** Returns whether the manifests contain an object of the given kind. */
   boolean has(String kind) {
     return !bundle.set().ofKind(kind).isEmpty();
   }
 
-  /** Returns the committed replicas; the live ones where a kustomization is not understood. */
+  /**
+   * Returns the committed replica count, or the live count if an unsupported kustomization may
+   * change it.
+   */
   int replicas(Workload workload, K8sObject live) {
     if (Workload.isStopped(workload.object())) {
       return 0;
@@ -153,7 +159,7 @@ public record CommittedManifests(ManifestModel bundle) {
     return node(pod).flatMap(KafkaNode::nodeId);
   }
 
-  /** Returns the pod of a Kafka node. */
+  /** Returns the pod name of a Kafka node id, or {@code node <id>} if the id is unknown. */
   String nameOf(int id) {
     return node(id).map(KafkaNode::podName).orElse("node " + id);
   }
@@ -165,10 +171,10 @@ public record CommittedManifests(ManifestModel bundle) {
   }
 
   /**
-   * Returns the help text for a wrong value.
+   * Returns the help text for correcting a wrong value.
    *
-   * @param field the field of kafka.yaml
-   * @param otherwise the field of manifests that were not generated from kafka.yaml
+   * @param field the field to name for generated manifests
+   * @param otherwise the field to name for third-party manifests
    */
   String correct(String field, String otherwise) {
     return isOurs()

@@ -10,17 +10,17 @@ import java.util.Optional;
 /**
  * The status of a container.
  *
- * @param isSidecar whether it is an init container that goes on running
+ * @param isSidecar whether the container is an init container that keeps running
  * @param node the entry in {@code containerStatuses} or {@code initContainerStatuses}
  */
 record ContainerState(String name, boolean isInit, boolean isSidecar, YamlMap node) {
-  /** From this number on, restarts have a cause that stays. */
+  /** The restart count from which failures are considered persistent. */
   static final int MANY_RESTARTS = 3;
 
   /**
-   * The state {@code terminated} of a container.
+   * The {@code terminated} state of a container.
    *
-   * @param message its termination message
+   * @param message the termination message
    * @param start {@code startedAt}
    * @param time {@code finishedAt}
    */
@@ -41,30 +41,38 @@ record ContainerState(String name, boolean isInit, boolean isSidecar, YamlMap no
           : Optional.empty();
     }
 
-    /** Returns whether the process failed; a node that went down ends it with 255, Unknown. */
+    /**
+     * Returns whether the process failed. Exit code 255 with reason Unknown does not count, because
+     * it means that the Kubernetes node went down.
+     */
     boolean isFailure() {
       return exitCode != 0 && !(exitCode == 255 && reason.equals("Unknown"));
     }
   }
 
-  /** Returns whether the pod no longer waits for it: ready, or completed. */
+  /**
+   * Returns whether the container no longer blocks pod readiness: it is ready, has completed, or is
+   * a started sidecar.
+   */
   boolean isDone() {
     return isInit
         ? terminated().map(end -> end.exitCode() == 0).orElse(isSidecar && hasStarted())
         : node.textAt("ready").equals("true");
   }
 
-  /** Returns whether it runs and its startup probe has succeeded. */
+  /** Returns whether the container is running and its startup probe has succeeded. */
   boolean hasStarted() {
     return runningSince().isPresent() && node.textAt("started").equals("true");
   }
 
-  /** Returns whether it waits for its first start, and nothing has failed so far. */
+  /** Returns whether the container is waiting for its first start without any failure so far. */
   boolean isBeingSetUp() {
     return waitingFor().equals("PodInitializing") || waitingFor().equals("ContainerCreating");
   }
 
-  /** Returns whether it cannot be created, has exited, or runs between two of many crashes. */
+  /**
+   * Returns whether the container cannot be created, has exited with an error, or is crash-looping.
+   */
   boolean isFailing() {
     return !isDone()
         && (failure().isPresent()
@@ -76,7 +84,7 @@ record ContainerState(String name, boolean isInit, boolean isSidecar, YamlMap no
     return Math.max(0, Digits.number(node.textAt("restartCount"), 9));
   }
 
-  /** Returns the reason of the state {@code waiting}; empty in another state. */
+  /** Returns the reason of the {@code waiting} state, or an empty string in any other state. */
   String waitingFor() {
     return node.textAt("state", "waiting", "reason");
   }
@@ -98,8 +106,9 @@ record ContainerState(String name, boolean isInit, boolean isSidecar, YamlMap no
   }
 
   /**
-   * Returns whether the process has got past the error with which the one before it exited: it has
-   * run for half as long again. A signal, as of a probe or the OOM killer, may come at any time.
+   * Returns whether the current process has run 1.5 times as long as the previous failed process,
+   * which suggests that the error is gone. Exits by signal do not count, because probes and the OOM
+   * killer can kill at any time.
    */
   boolean hasOutlivedFailure(Instant now) {
     return lastTerminated()

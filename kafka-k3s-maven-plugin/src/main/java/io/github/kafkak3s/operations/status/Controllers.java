@@ -5,12 +5,12 @@ import io.github.kafkak3s.manifests.nodes.KafkaNode;
 import java.util.List;
 
 /**
- * The pods of the committed controllers.
+ * The state of the controller pods in the committed manifests.
  *
- * @param all all of them
- * @param ready those that are ready
- * @param running how many have a process, which votes long before its pod is ready
- * @param isDynamic whether the quorum takes in new voters by itself
+ * @param all the names of all controller pods
+ * @param ready the names of the ready controller pods
+ * @param running the number of running controllers; a controller votes long before its pod is ready
+ * @param isDynamic whether the quorum adds new voters automatically
  */
 record Controllers(List<String> all, List<String> ready, long running, boolean isDynamic) {
   static Controllers of(CommittedManifests committed, List<PodState> pods) {
@@ -29,7 +29,10 @@ record Controllers(List<String> all, List<String> ready, long running, boolean i
     return all.isEmpty() || ready.size() > all.size() / 2;
   }
 
-  /** Of a cluster that grows, only some controllers vote yet. */
+  /**
+   * Returns whether a leader election is possible. While a dynamic quorum scales up, only some
+   * controllers are voters.
+   */
   boolean mayHaveLeader() {
     return hasMajority() || running > all.size() / 2 || isDynamic && !ready.isEmpty();
   }

@@ -8,21 +8,21 @@ import java.util.Optional;
 import java.util.function.UnaryOperator;
 
 /**
- * The pods of CoreDNS, without which no client finds a broker.
+ * The CoreDNS pods, which clients need to resolve broker names.
  *
- * @param isKnown whether they could be listed
+ * @param isKnown whether listing the pods succeeded
  */
 record CoreDnsPods(boolean isKnown, List<Pod> pods) {
   private static final String COLUMNS = "\\s{2,}";
 
   /**
-   * A pod of CoreDNS.
+   * A CoreDNS pod.
    *
-   * @param isReady its last reported state, which a node that is down does not update
+   * @param isReady the last reported readiness, which is stale if the Kubernetes node is down
    */
   record Pod(String node, boolean isReady) {}
 
-  /** Reads the output of {@code kubectl get pods -o wide}, which is empty without pods. */
+  /** Parses the output of {@code kubectl get pods -o wide}, which is empty if there are no pods. */
   static CoreDnsPods of(QueryResult answer) {
     List<String> lines = answer.text().lines().filter(line -> !line.isBlank()).toList();
     List<Pod> pods = new ArrayList<>();
@@ -40,7 +40,7 @@ record CoreDnsPods(boolean isKnown, List<Pod> pods) {
     return new CoreDnsPods(answer.error().isEmpty(), List.copyOf(pods));
   }
 
-  /** Returns a notice about a single replica, which fails with its node. */
+  /** Returns a notice if CoreDNS has only one replica, which is a single point of failure. */
   Optional<String> notice() {
     return pods.size() == 1
         ? Optional.of("1 replica on " + pods.get(0).node()
@@ -49,15 +49,15 @@ record CoreDnsPods(boolean isKnown, List<Pod> pods) {
   }
 
   /**
-   * Returns why host names do not resolve; empty where they do.
+   * Returns the reason why host names do not resolve, or empty if they resolve.
    *
-   * @param words returns the text for a word in braces of {@code errors.yaml}
+   * @param words resolves the {@code {placeholders}} in {@code errors.yaml}
    */
   Optional<Problem> problem(KubernetesNodes nodes, KafkaState kafka, UnaryOperator<String> words) {
     boolean isAvailable =
         !isKnown || pods.stream().anyMatch(pod -> pod.isReady() && isUp(nodes, pod.node()));
     if (isAvailable || kafka.names() == Names.RESOLVED) {
-      // A cluster may have another DNS server.
+      // The cluster may use a DNS server other than CoreDNS.
       return kafka.names() == Names.UNRESOLVED
           ? KnownError.in("kafka", "UnknownHostException", words)
           : Optional.empty();
@@ -73,7 +73,7 @@ record CoreDnsPods(boolean isKnown, List<Pod> pods) {
     return Optional.of(Causes.of(words, cause, Phrase.of(down)));
   }
 
-  /** A pod that is Pending has the node {@code <none>}. */
+  /** Returns whether a Kubernetes node is up. kubectl shows {@code <none>} for a Pending pod. */
   private static boolean isUp(KubernetesNodes nodes, String node) {
     return node.equals("<none>") || !nodes.isDown(node) && !nodes.isRemoved(node);
   }

@@ -23,7 +23,7 @@ final class Diagnosis {
     this.differences = differences;
   }
 
-  /** Returns the problems: what is a cause comes before what follows from it. */
+  /** Returns the problems, with causes ordered before their consequences. */
   List<Problem> problems() {
     found.add(new MissingPodProblems(context).ofNamespace().or(this::notDeployed));
     boolean isGone = !found.all().isEmpty();
@@ -73,8 +73,8 @@ final class Diagnosis {
   }
 
   /**
-   * An outage is an error, also if its causes are none. These are the problems of the pods that are
-   * down, so that they come before all other warnings.
+   * Adds an outage error if writes are down but no cause is an error. Moves the problems of the
+   * pods that are down ahead of other warnings.
    */
   private List<Problem> withOutage(List<Problem> problems) {
     Writes writes = new Writes(context);
@@ -89,17 +89,17 @@ final class Diagnosis {
   }
 
   /**
-   * Adds what keeps pods from running or from being reached, and what they run instead of the
-   * committed manifests.
+   * Adds the problems that keep pods from running or being reachable, and drift from the committed
+   * manifests.
    *
-   * @param joining the pods that wait until a growing quorum takes them in
-   * @param isBusy whether too little processor time explains late probes
+   * @param joining the pods that are waiting to join a quorum that is scaling up
+   * @param isBusy whether CPU starvation already explains probe timeouts
    */
   private void addPods(List<String> joining, boolean isBusy) {
     StaleRevisions revisions = new StaleRevisions(context);
     DriftProblems drift = new DriftProblems(context, differences);
     found.addAll(missing(context.committed().kafka()));
-    // The others may wait for the successor of a pod that is terminating.
+    // Terminating pods come first, because the other pods may be waiting for their replacement.
     List<Problem> failing = context.pods().stream()
         .sorted(Comparator.comparing(pod -> !pod.isTerminating()))
         .flatMap(pod -> ofPod(pod)

@@ -16,8 +16,8 @@ import java.util.function.Function;
 /**
  * The drift between the live objects and the committed manifests.
  *
- * @param isByHand whether an object differs that was last applied as committed, so that it was
- *     changed by hand since
+ * @param isByHand whether a differing object's last applied configuration matches the commit, which
+ * indicates a manual change
  */
 record Differences(List<FieldDifference> all, boolean isByHand) {
   private static final String APPLIED = "kubectl.kubernetes.io/last-applied-configuration";
@@ -26,7 +26,7 @@ record Differences(List<FieldDifference> all, boolean isByHand) {
   private static final Set<String> KINDS =
       Set.of("StatefulSet", "ConfigMap", "Service", "PodDisruptionBudget");
 
-  /** The kinds that older saved answers lack. */
+  /** The kinds that may be missing from output saved by older versions. */
   private static final Set<String> OPTIONAL_KINDS =
       Set.of("Deployment", "NetworkPolicy", "ServiceAccount");
 
@@ -60,7 +60,7 @@ record Differences(List<FieldDifference> all, boolean isByHand) {
     return new Differences(List.copyOf(all), isByHand);
   }
 
-  /** Only kubectl apply writes this annotation. */
+  /** Returns the last applied configuration, which only {@code kubectl apply} records. */
   private static Optional<YamlNode> applied(K8sObject live) {
     return Optional.ofNullable(live.annotations().get(APPLIED))
         .flatMap(text -> YamlReader.readOne(APPLIED, text, YamlLimits.MANIFESTS, new Findings()));

@@ -10,12 +10,12 @@ import java.util.stream.Collectors;
 record DriftProblems(StatusContext context, Differences differences) {
   private static final int MAX_LINES = 8;
 
-  /** The only content of a ConfigMap that restarts no pod. */
+  /** The only ConfigMap key whose change does not restart pods. */
   private static final String POLICY = "format.policy";
 
   /**
-   * Returns the drift that pods fail for, or will after a restart: where a bundle was applied in
-   * part, they get the configuration of another commit.
+   * Returns the drift that makes pods fail now or after their next restart. If a bundle was only
+   * partly applied, pods get the configuration of a different commit.
    */
   Optional<Problem> causing(List<Problem> failing) {
     List<FieldDifference> configuration = differences.all().stream()
@@ -24,7 +24,8 @@ record DriftProblems(StatusContext context, Differences differences) {
             && !each.field().equals(POLICY))
         .filter(each -> isMounted(each.object().substring("ConfigMap ".length())))
         .toList();
-    // Their remedy is to correct manifests that the cluster does not run.
+    // These problems suggest correcting the manifests, but the cluster is not running those
+    // manifests.
     String correct = context.committed().correct("the option (config)", "the option");
     List<Problem> victims =
         failing.stream().filter(each -> each.help().startsWith(correct)).toList();
@@ -43,7 +44,7 @@ record DriftProblems(StatusContext context, Differences differences) {
               ? problem.of(PodState.names(context.pods()))
               : victims.stream()
                   .reduce(problem, (all, each) -> all.with(each).seen(each.what()))
-                  .effect("cannot start with it, and no other pod that restarts"));
+                  .effect("cannot start with it, nor can any other pod that restarts"));
     }
     boolean isMentioned = failing.stream()
         .anyMatch(problem ->
@@ -55,7 +56,10 @@ record DriftProblems(StatusContext context, Differences differences) {
     return context.pods().stream().anyMatch(pod -> pod.needed("ConfigMap").contains(map));
   }
 
-  /** Returns why the API server rejects the committed manifests; empty where it does not. */
+  /**
+   * Returns why the API server would reject the committed manifests, or empty if it would accept
+   * them.
+   */
   private Optional<String> rejection() {
     return context.committed().bundle().set().ofKind("StatefulSet").stream()
         .flatMap(committed -> context.live().find(committed).stream()
@@ -64,17 +68,17 @@ record DriftProblems(StatusContext context, Differences differences) {
         .findFirst();
   }
 
-  /** Returns how to have manifests applied that the admission policy rejects. */
+  /** Returns advice on applying manifests that the admission policy rejects. */
   private String toApply() {
     if (context.committed().has("ValidatingAdmissionPolicy")) {
-      return "if the change is meant, accept it";
+      return "if the change is intended, accept it";
     }
-    // Argo CD gives up on a commit after some attempts.
+    // Argo CD stops retrying a commit after a few attempts, so a manual sync is needed.
     return "if the cluster is to run without the policy, delete it, then run "
         + GitOps.of(context.live()).map(GitOps::sync).orElse(context.committed().apply());
   }
 
-  /** Returns the drift that is not among the reported problems. */
+  /** Returns the drift that the reported problems do not already mention. */
   Optional<Problem> remaining(List<Problem> reported) {
     Optional<String> rejection = rejection();
     if (rejection.isPresent()) {
@@ -110,7 +114,7 @@ record DriftProblems(StatusContext context, Differences differences) {
     return Optional.of(listed(problem, remaining));
   }
 
-  /** Names the most important difference: replicas where they differ. */
+  /** Describes the most important difference, preferring the replica count. */
   private static String first(List<FieldDifference> differences) {
     FieldDifference first = differences.stream()
         .filter(each -> each.field().equals("replicas"))

@@ -17,24 +17,27 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
- * A pod that an error message is about, for the words in braces of {@code errors.yaml}.
+ * Resolves the {@code {placeholders}} in {@code errors.yaml} for an error message about a pod.
  *
- * @param container the name of its container; empty for the pod itself
+ * @param container the container name; empty if the message is about the pod itself
  */
 record ErrorContext(StatusContext context, PodState pod, String container) {
   private static final Pattern FAR =
       Pattern.compile("volume node affinity conflict|PersistentVolume's node affinity");
 
   /**
-   * Returns the problem behind a message.
+   * Returns the known problem that matches an error message.
    *
-   * @param source who writes it, a key of {@code errors.yaml}
+   * @param source the component that produced the message, as a key in {@code errors.yaml}
    */
   Optional<Problem> explain(String source, String message) {
     return explain(source, message, message);
   }
 
-  /** Returns the problem behind a message, with another text where nothing better is known. */
+  /**
+   * Returns the known problem that matches an error message, using {@code otherwise} for the {@code
+   * message} placeholder.
+   */
   Optional<Problem> explain(String source, String message, String otherwise) {
     return KnownError.in(
         source, message, word -> word.equals("message") ? otherwise : word(word, message));
@@ -69,7 +72,10 @@ record ErrorContext(StatusContext context, PodState pod, String container) {
         .orElse("");
   }
 
-  /** Returns the committed option whose value is in a message. */
+  /**
+   * Returns the name of the committed setting that contains a value, in parentheses, or an empty
+   * string.
+   */
   private String option(String value) {
     return context.committed().nodes().stream()
         .flatMap(node -> node.declared().all().stream())
@@ -80,7 +86,10 @@ record ErrorContext(StatusContext context, PodState pod, String container) {
         .orElse("");
   }
 
-  /** Returns why the node with the volume cannot run the pod: the other nodes do not count. */
+  /**
+   * Extracts the scheduler's reason for rejecting the Kubernetes node that has the pod's volume.
+   * Ignores the volume affinity conflicts on other nodes.
+   */
   private static String otherReason(String message) {
     return Stream.of(message.replaceFirst(".* nodes are available: ", "").split(", "))
         .filter(each -> !FAR.matcher(each).find())
@@ -89,7 +98,7 @@ record ErrorContext(StatusContext context, PodState pod, String container) {
         .orElse("");
   }
 
-  /** Returns the keys of Secrets that Kafka reads: by a config provider, or as files. */
+  /** Describes the Secret keys that Kafka reads, either through a config provider or as files. */
   private String secretKeys() {
     Map<String, Set<String>> keys = new TreeMap<>();
     List<YamlNode> volumes = pod.object().node().itemsAt("spec", "volumes");
@@ -109,7 +118,7 @@ record ErrorContext(StatusContext context, PodState pod, String container) {
     return keys.entrySet().stream()
         .map(each -> ": Kafka reads " + Phrase.of(List.copyOf(each.getValue())) + " of Secret "
             + each.getKey() + ", and " + context.kubectl("describe secret " + each.getKey())
-            + " shows which it has")
+            + " lists its keys")
         .collect(Collectors.joining());
   }
 

@@ -5,10 +5,10 @@ import java.time.Instant;
 import java.util.stream.Stream;
 
 /**
- * An event of Kubernetes, which keeps it for an hour.
+ * A Kubernetes event. Kubernetes keeps events for one hour.
  *
- * @param about the uid of the object
- * @param time when it last occurred; {@link Instant#MIN} where that is unknown
+ * @param about the UID of the involved object
+ * @param time when the event last occurred, or {@link Instant#MIN} if unknown
  */
 record Event(String about, String reason, String message, Instant time) {
   static Event of(YamlMap node) {

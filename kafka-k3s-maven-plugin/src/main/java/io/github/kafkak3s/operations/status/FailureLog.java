@@ -18,11 +18,11 @@ import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
 /**
- * Finds the cause of a failure in a log. It is seldom the last line: Kafka shuts down in order, and
- * errors of the shutdown are consequences.
+ * Finds the cause of a failure in a container log. The cause is rarely the last line, because Kafka
+ * logs follow-up errors during its orderly shutdown.
  */
 final class FailureLog {
-  /** The log format of Kafka: {@code [date] ERROR text (logger)}. */
+  /** Matches Kafka's log format: {@code [date] ERROR text (logger)}. */
   private static final Pattern ENTRY =
       Pattern.compile("\\[?[0-9]{4}-[0-9]{2}-[0-9]{2}[^A-Z]*\\]? *([A-Z]{4,5})\\b *(.*)");
 
@@ -37,11 +37,11 @@ final class FailureLog {
   private static final Pattern KAFKA_EXCEPTION =
       Pattern.compile("(Caused by: )?org\\.apache\\.kafka\\.[\\w.$]+: .+");
 
-  /** Exceptions whose class says nothing. */
+  /** Generic exception classes whose name adds no information. */
   private static final Pattern GENERAL = Pattern.compile(
       "(Runtime|Config|Kafka|IllegalArgument|IllegalState|IO|Execution|Completion)Exception");
 
-  /** Messages of a fatal error, the most specific first. */
+  /** Messages that mark a fatal error, most specific first. */
   private static final List<String> FATAL = List.of(
       "Exiting Kafka due to fatal exception",
       "Fatal error during",
@@ -50,13 +50,13 @@ final class FailureLog {
       "Received a fatal error",
       "Shutting down because");
 
-  /** Messages of a JVM, a shell or a start script before Kafka starts. */
+  /** Error messages from the JVM, the shell or a start script, printed before Kafka starts. */
   private static final Pattern BEFORE_KAFKA = Pattern.compile(
       "exec format error|Error: (?!Server)|Error occurred during initialization|Unrecognized (VM )?option|Invalid maximum"
           + "|Conflicting collector|[Nn]o such file or directory|Permission denied|Read-only file system"
           + "|: not found|is required|not set|FAILED|No space left|OutOfMemoryError|[Cc]annot |must not");
 
-  /** What a JVM that does not start prints after the cause, or right before it. */
+  /** Generic lines that a JVM prints next to the actual cause when it fails to start. */
   private static final Pattern GENERIC =
       Pattern.compile("Error occurred during initialization of VM|Error: (Could not create the"
           + " Java Virtual Machine|A fatal exception has).*|agent library failed to init.*"
@@ -70,33 +70,36 @@ final class FailureLog {
   private static final String REJECTED_REGISTRATION =
       "returned error DUPLICATE_BROKER_REGISTRATION";
 
-  /** A broker tries every 2 seconds; after a crash, its old session blocks it for 9 seconds. */
+  /**
+   * A broker retries registration every 2 seconds. After a crash, its old session blocks it for 9
+   * seconds.
+   */
   private static final int MAX_REGISTRATIONS = 7;
 
   private static final int RECENT_LINES = 400;
 
   /**
-   * Messages that no waiting cures: another cluster id, or a second Kafka node with the same id.
-   * Kafka logs some of them as INFO.
+   * Errors that waiting does not resolve: a different cluster id, or a duplicate node id. Kafka
+   * logs some of them at INFO level.
    */
   private static final Pattern CONFLICT =
       Pattern.compile("INCONSISTENT_CLUSTER_ID|doesn't match the local key");
 
   private static final int MIN_REPEATS = 3;
 
-  /** What older provisioning programs print last, after the cause. */
+  /** The final line that older provisioners print after the actual error. */
   private static final String UNCHANGED = "Nothing was changed.";
 
-  /** The answer of the API server where there is no log. */
+  /** Matches the API server's response when no log is available. */
   private static final Pattern NO_LOG =
       Pattern.compile("Error from server.*|unable to retrieve container logs .*");
 
-  /** A line of the log, and what a pattern found in it. */
+  /** A pattern match in a log line, with the line's timestamp. */
   record Line(Instant time, MatchResult found) {}
 
   private final List<String> lines;
 
-  /** Reads a log; secrets in it are masked. */
+  /** Parses a log. Secrets are masked in the error messages that this class returns. */
   FailureLog(String text) {
     this.lines = JsonLog.toText(text)
         .lines()
@@ -104,7 +107,7 @@ final class FailureLog {
         .toList();
   }
 
-  /** Returns the message of the failure with its cause; empty where the log has no failure. */
+  /** Returns the failure message with its cause, or empty if the log shows no failure. */
   Optional<String> reason() {
     for (String sign : FATAL) {
       Optional<Integer> fatal = first(line -> line.contains(sign));
@@ -120,7 +123,7 @@ final class FailureLog {
         .or(() -> first(isPlainError).map(this::at));
   }
 
-  /** Returns the cause beside a line that a JVM prints whatever it is. */
+  /** Returns the actual cause printed next to a generic JVM startup error. */
   private String ofJvm(int generic) {
     String hint = GENERIC.matcher(lines.get(generic)).replaceAll("").strip();
     int after = generic + 1;
@@ -134,7 +137,7 @@ final class FailureLog {
     return lines.stream().filter(wanted).findFirst().map(lines::indexOf);
   }
 
-  /** Returns the innermost exception, which is the cause of the others. */
+  /** Returns the message of the root cause exception. */
   Optional<String> innermost() {
     List<String> thrown =
         lines.stream().filter(line -> THROWN.matcher(line).matches()).toList();
@@ -145,7 +148,7 @@ final class FailureLog {
         .map(FailureLog::message);
   }
 
-  /** Returns the ids of the quorum's voters as the node knows them. */
+  /** Returns the voter ids that the Kafka node last logged. */
   List<Integer> voters() {
     return last(VOTERS).stream()
         .flatMap(voters -> Stream.of(voters.split(", ?")))
@@ -153,31 +156,37 @@ final class FailureLog {
         .toList();
   }
 
-  /** Returns the lines since a time in which a pattern is found. */
+  /** Returns the pattern matches in lines logged after the given time. */
   Stream<Line> since(Instant start, Pattern pattern) {
     return lines.stream()
         .flatMap(line -> time(line).filter(start::isBefore).stream()
             .flatMap(time -> pattern.matcher(line).results().map(found -> new Line(time, found))));
   }
 
-  /** Returns whether the node is the leader of the quorum: one without a majority resigns. */
+  /**
+   * Returns whether the Kafka node is the quorum leader. A leader resigns when it loses its
+   * majority.
+   */
   boolean isLeader() {
     return last(TRANSITION).filter(state -> state.equals("Leader")).isPresent();
   }
 
-  /** Returns whether the node takes part in the quorum, for which it has read its certificate. */
+  /**
+   * Returns whether the Kafka node has joined the quorum protocol, which implies that it loaded its
+   * certificate.
+   */
   boolean hasReachedQuorum() {
     return last(TRANSITION).isPresent();
   }
 
-  /** Returns how often the node has tried to be elected since a time. */
+  /** Returns how many elections the Kafka node has started since the given time. */
   long elections(Instant start) {
     return since(start, TRANSITION)
         .filter(line -> line.found().group(1).matches("(Prospective|Candidate)State"))
         .count();
   }
 
-  /** Returns the group of a pattern where it is found last. */
+  /** Returns group 1 of the last match of a pattern. */
   private Optional<String> last(Pattern pattern) {
     return lines.stream()
         .flatMap(line -> pattern.matcher(line).results())
@@ -185,7 +194,7 @@ final class FailureLog {
         .map(found -> found.group(1));
   }
 
-  /** Returns the time of an entry, where the time zone of Kafka is UTC. */
+  /** Returns the timestamp of a log entry, assuming that Kafka logs in UTC. */
   private static Optional<Instant> time(String line) {
     Matcher time = TIME.matcher(line);
     return time.lookingAt()
@@ -193,18 +202,20 @@ final class FailureLog {
         : Optional.empty();
   }
 
-  /** Returns whether the reason is a missing quorum, which has a cause of its own. */
+  /**
+   * Returns whether a failure reason is a missing quorum, which is a symptom of another problem.
+   */
   static boolean isOfQuorum(String reason) {
     return reason.contains("acknowledge that we are caught up")
         || reason.contains("register with the controller quorum");
   }
 
-  /** Returns whether a message is about a handshake, a certificate or a key. */
+  /** Returns whether a message is about a TLS handshake, a certificate or a key. */
   static boolean isOfTls(String message) {
     return OF_TLS.matcher(message).find();
   }
 
-  /** Returns the level of an entry; empty for another line. */
+  /** Returns the level of a log entry, or an empty string if the line does not start an entry. */
   private static String level(String line) {
     Matcher entry = ENTRY.matcher(line);
     return entry.matches() ? entry.group(1) : "";
@@ -215,7 +226,7 @@ final class FailureLog {
     return startLine().isPresent();
   }
 
-  /** Returns when Kafka has started; empty where its time zone is another than UTC. */
+  /** Returns when Kafka finished starting, assuming that it logs in UTC. */
   Optional<Instant> started() {
     return startLine().flatMap(FailureLog::time);
   }
@@ -224,7 +235,7 @@ final class FailureLog {
     return lines.stream().filter(line -> line.contains("Kafka Server started")).findFirst();
   }
 
-  /** Returns the last line that says something, outside of stack traces. */
+  /** Returns the last non-blank line that is not a stack frame. */
   Optional<String> lastLine() {
     return lines.stream()
         .filter(line -> !line.isBlank()
@@ -234,11 +245,13 @@ final class FailureLog {
         .map(FailureLog::words);
   }
 
-  /** Returns the exception below a line; the message of the line where there is none. */
+  /**
+   * Returns the exception that follows a line, or the line's own message if no exception follows.
+   */
   private String at(int start) {
     String own = words(lines.get(start));
     List<String> thrown = new ArrayList<>();
-    // The innermost exception of Kafka: wrappers and JDK exceptions say less.
+    // Prefer the innermost Kafka exception, because wrappers and JDK exceptions are less specific.
     String ofKafka = "";
     if (THROWN.matcher(lines.get(start)).matches()) {
       thrown.add(message(lines.get(start)));
@@ -264,7 +277,9 @@ final class FailureLog {
     return last.contains(first) ? last : first + ", because of " + last;
   }
 
-  /** Returns the message of an exception, with its class unless that is a general one. */
+  /**
+   * Returns the message of an exception, prefixed with its class name unless the class is generic.
+   */
   private static String message(String line) {
     Matcher thrown = THROWN.matcher(line);
     if (!thrown.matches()) {
@@ -284,7 +299,7 @@ final class FailureLog {
     return SecretMask.mask(words, "", false);
   }
 
-  /** Returns the last message about a conflict with the other Kafka nodes. */
+  /** Returns the last message about a cluster id or node id conflict. */
   Optional<String> conflict() {
     List<String> rejected =
         lines.stream().filter(line -> line.contains(REJECTED_REGISTRATION)).toList();
@@ -296,11 +311,11 @@ final class FailureLog {
   }
 
   /**
-   * Returns the warnings of a running process that occur at least three times in the last lines,
-   * and in the last minute of the log, the most frequent first.
+   * Returns the warnings that occur at least three times in the recent lines and also in the last
+   * minute of the log, most frequent first.
    *
-   * @param certificates since when the pods have their certificates: errors of TLS before that are
-   *     about a pod that has been replaced
+   * @param certificates when the pods got their current certificates; earlier TLS errors concern
+   * replaced pods and are ignored
    */
   List<String> repeatedWarnings(Instant certificates) {
     Map<String, List<String>> kinds = new LinkedHashMap<>();

@@ -1,15 +1,15 @@
 package io.github.kafkak3s.operations.status;
 
 /**
- * A field whose live value differs from the committed one.
+ * A field whose live value differs from its committed value.
  *
- * @param object the object, {@code StatefulSet kafka}
- * @param field the field, {@code replicas}; empty where the object does not exist
- * @param live the live value; empty where it is long or may be secret
- * @param committed the committed value, likewise
+ * @param object the object's kind and name, for example {@code StatefulSet kafka}
+ * @param field the field path, for example {@code replicas}; empty if the object does not exist
+ * @param live the live value; empty if it is long or may be secret
+ * @param committed the committed value; empty if it is long or may be secret
  */
 record FieldDifference(String object, String field, String live, String committed) {
-  /** Returns the difference: {@code replicas is 2, committed is 3}. */
+  /** Describes the difference, for example {@code replicas is 2, committed is 3}. */
   String text() {
     if (field.isEmpty()) {
       return "does not exist";
@@ -23,7 +23,7 @@ record FieldDifference(String object, String field, String live, String committe
     return value.isEmpty() ? "not set" : value;
   }
 
-  /** Returns whether the field of the StatefulSet is immutable. */
+  /** Returns whether this is an immutable StatefulSet field. */
   boolean isImmutable() {
     return object.startsWith("StatefulSet ")
         && (field.startsWith("volumeClaimTemplates")
@@ -32,7 +32,7 @@ record FieldDifference(String object, String field, String live, String committe
             || field.equals("podManagementPolicy"));
   }
 
-  /** Returns whether a text names the live value or the option. */
+  /** Returns whether a text mentions the live value or the name of the setting. */
   boolean isMentionedIn(String text) {
     return live.length() > 3 && text.contains(live) || field.contains(".") && text.contains(field);
   }

@@ -9,9 +9,9 @@ import java.util.Set;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
-/** Reports deleted objects that only a finalizer of another program keeps in Terminating. */
+/** Reports deleted objects that are stuck in Terminating because of a third-party finalizer. */
 record FinalizerProblems(StatusContext context) {
-  /** Kubernetes removes these when the pods are gone. */
+  /** Built-in finalizers, which Kubernetes removes once the pods are gone. */
   private static final Set<String> OF_KUBERNETES =
       Set.of("kubernetes.io/pvc-protection", "foregroundDeletion", "orphan");
 
@@ -23,7 +23,10 @@ record FinalizerProblems(StatusContext context) {
         .toList();
   }
 
-  /** A finalizer is not what a pod and its claim wait for as long as Kafka runs there. */
+  /**
+   * Returns whether an object belongs to the cluster. Excludes pods and PVCs where Kafka is still
+   * running, because those are not waiting for a finalizer yet.
+   */
   private boolean isOfKafka(K8sObject object) {
     if (!object.is("Pod") && !object.is("PersistentVolumeClaim")) {
       return context.committed().object(object.kind(), object.name()).isPresent();
@@ -32,7 +35,7 @@ record FinalizerProblems(StatusContext context) {
     return owner(object).filter(name -> !running.contains(name)).isPresent();
   }
 
-  /** Returns the pod that cannot be created again before the object is gone. */
+  /** Returns the pod that cannot be recreated until the object is gone. */
   private Optional<String> owner(K8sObject object) {
     String claim = object.is("PersistentVolumeClaim") ? ".+-" : "";
     return context.committed().nodes().stream()

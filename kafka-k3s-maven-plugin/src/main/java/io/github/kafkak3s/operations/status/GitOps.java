@@ -4,17 +4,17 @@ import io.github.kafkak3s.manifests.objects.K8sObject;
 import java.util.Optional;
 
 /**
- * Argo CD or Flux, which mark the objects that they apply.
+ * The Argo CD Application or Flux Kustomization that manages the cluster's objects.
  *
- * @param namespace the namespace of its Application or Kustomization
- * @param name its name
+ * @param namespace the namespace of the Application or Kustomization
+ * @param name the name of the Application or Kustomization
  */
 record GitOps(boolean isFlux, String namespace, String name) {
   private static final String FLUX = "kustomize.toolkit.fluxcd.io/";
   private static final String ARGO_CD = "argocd.argoproj.io/tracking-id";
   private static final String ARGO_CD_NAMESPACE = "argocd";
 
-  /** Returns what applies the objects of a namespace; empty where nothing has marked them. */
+  /** Detects Argo CD or Flux from the labels and annotations of the live objects. */
   static Optional<GitOps> of(LiveObjects live) {
     for (K8sObject object : live.all()) {
       String kustomization = object.labels().getOrDefault(FLUX + "name", "");
@@ -31,10 +31,10 @@ record GitOps(boolean isFlux, String namespace, String name) {
   }
 
   /**
-   * Returns an Application.
+   * Parses a reference to an Argo CD Application.
    *
-   * @param tracked the beginning of a tracking id: its name, and before it its namespace where that
-   *     is not Argo CD's, with the underscore that is in no name
+   * @param tracked the first part of a tracking id: {@code name}, or {@code namespace_name} for an
+   * Application outside Argo CD's namespace
    */
   static GitOps ofApplication(String tracked) {
     int separator = tracked.indexOf('_');
@@ -44,18 +44,18 @@ record GitOps(boolean isFlux, String namespace, String name) {
         tracked.substring(separator + 1));
   }
 
-  /** Returns how to see why it has not applied a commit. */
+  /** Returns advice for finding out why a commit was not applied. */
   String why() {
     return "why " + (isFlux ? "Flux" : "Argo CD") + " has not applied it: " + describe();
   }
 
-  /** Returns the command that shows its errors. */
+  /** Returns the command that shows the errors of the Application or Kustomization. */
   String describe() {
     return "kubectl -n " + namespace + " describe " + (isFlux ? "kustomization " : "application ")
         + name;
   }
 
-  /** Returns the command that applies the last commit now. */
+  /** Returns the command that syncs the latest commit immediately. */
   String sync() {
     return isFlux
         ? "flux -n " + namespace + " reconcile kustomization " + name + " --with-source"

@@ -16,11 +16,11 @@ import java.util.function.Function;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
 
-/** Reports problems of Kafka that the state of its pods does not show. */
+/** Reports Kafka problems that are not visible in the pod status. */
 record KafkaProblems(
     StatusContext context, KafkaState kafka, Differences differences, Controllers controllers) {
 
-  /** Returns why clients cannot connect, such as an expired certificate. */
+  /** Returns the reason why clients cannot connect, such as an expired certificate. */
   Optional<Problem> ofClients() {
     String effect = kafka.hasUnusableFiles()
         ? "Kafka's tools and new pods cannot use the Secret: "
@@ -35,8 +35,8 @@ record KafkaProblems(
   }
 
   /**
-   * Returns voters that the manifests do not have: a quorum remembers them, and waits for a
-   * majority of all.
+   * Reports voters that are no longer in the manifests. The quorum still counts them and waits for
+   * a majority of all voters.
    */
   Optional<Problem> missingVoters() {
     List<Integer> committed = context.committed().controllers().stream()
@@ -59,7 +59,10 @@ record KafkaProblems(
     return Optional.empty();
   }
 
-  /** Returns the controllers that wait with empty disks for a leader which needs their votes. */
+  /**
+   * Reports controllers with empty disks that are waiting for a leader who cannot be elected
+   * without their votes.
+   */
   Optional<Problem> lostDisks() {
     List<String> empty = context.podNames(pod -> pod.containers().stream()
         .filter(each -> each.isInit() && each.runningSince().isPresent())
@@ -67,7 +70,7 @@ record KafkaProblems(
         .anyMatch(
             last -> last.contains("has an empty disk, and waits until the others have a leader")));
     int all = controllers.all().size();
-    // The only voter of a cluster that grows is the leader as soon as it has started.
+    // While scaling up, the only voter becomes the leader as soon as it starts.
     boolean isGrowing = controllers.isDynamic() && controllers.ready().isEmpty();
     if (empty.isEmpty() || empty.size() * 2 < all || isGrowing || context.hasLeader()) {
       return Optional.empty();
@@ -79,9 +82,9 @@ record KafkaProblems(
   }
 
   /**
-   * Returns the other problems.
+   * Returns problems with the quorum, scaling, dynamic settings and partition availability.
    *
-   * @param starting the pods that will be ready soon
+   * @param starting the pods that are expected to become ready soon
    */
   List<Problem> all(List<String> starting) {
     List<Problem> problems = new ArrayList<>();
@@ -119,8 +122,8 @@ record KafkaProblems(
   }
 
   /**
-   * A cluster that has got more nodes takes in their controllers first, then copies partitions, and
-   * sets {@code min.insync.replicas} last.
+   * Reports a scale-up in progress. The cluster first adds the new controllers as voters, then
+   * replicates partitions, and finally raises {@code min.insync.replicas}.
    */
   private Optional<Problem> growth() {
     int all = controllers.all().size();
@@ -144,7 +147,10 @@ record KafkaProblems(
     return bundle.clusters().stream().anyMatch(bundle::replicatesTopics);
   }
 
-  /** Returns the pods that run, and wait until the quorum of a growing cluster takes them in. */
+  /**
+   * Returns the running controller pods that are waiting to be added to the quorum during a
+   * scale-up.
+   */
   List<String> joining() {
     return context.podNames(pod -> lacksVoters()
         && !pod.isReady()
@@ -158,7 +164,10 @@ record KafkaProblems(
         && kafka.voters() < controllers.all().size();
   }
 
-  /** After a restart, a broker copies what was written meanwhile; on a new disk, everything. */
+  /**
+   * Reports brokers with out-of-sync replicas, for example while they catch up after a restart or a
+   * disk replacement.
+   */
   List<Problem> copying() {
     Map<Integer, Integer> numbers = new TreeMap<>();
     for (Partition each : kafka.underReplicated().values()) {
@@ -186,7 +195,10 @@ record KafkaProblems(
     return ids.stream().map(context.committed()::nameOf).toList();
   }
 
-  /** A probe checks only a port; the log shows what a ready broker cannot do. */
+  /**
+   * Reports repeated log warnings of ready pods that cannot replicate or vote. Probes miss this
+   * because they only check a port.
+   */
   List<Problem> warnings() {
     ProcessProblems problems = new ProcessProblems(context);
     List<String> names = kafka.isLeaderless()
@@ -205,7 +217,7 @@ record KafkaProblems(
   private Optional<Problem> quorum(List<String> starting) {
     int all = controllers.all().size();
     int ready = controllers.ready().size();
-    // Before the first start there is no quorum to lose.
+    // A cluster that has never started has no quorum to lose.
     if (!controllers.hasMajority() && !context.hasLeader()) {
       long soon = controllers.all().stream()
           .filter(pod -> starting.contains(pod) || controllers.ready().contains(pod))
@@ -228,8 +240,8 @@ record KafkaProblems(
   }
 
   /**
-   * Returns dynamic options that override a committed value. Where the manifests in the cluster
-   * have another value too, they are to be applied first, or were rejected.
+   * Reports dynamic settings that override a committed value. Skips settings that also differ in
+   * the live manifests, because that drift must be resolved first.
    */
   private List<Problem> options() {
     return kafka.options().stream()

@@ -14,18 +14,19 @@ import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
 /**
- * The state of the running cluster as Kafka's tools report it.
+ * The state of the running cluster, as reported by Kafka's tools.
  *
- * @param leader the id of the active controller; empty without one, or where it is unknown
- * @param isLeaderless whether Kafka has no active controller
+ * @param leader the id of the active controller; empty if there is none or it is unknown
+ * @param isLeaderless whether Kafka is known to have no active controller
  * @param voters the number of voters
- * @param partitions the partitions by topic and number; empty without an active controller, as
- *     brokers then answer from old metadata
- * @param options the dynamic options of the brokers
+ * @param partitions the partitions, keyed by {@code topic-number}; empty without an active
+ * controller, because brokers then serve stale metadata
+ * @param options the dynamic broker settings
  * @param names whether host names resolve in the pod
- * @param fault why the tools cannot connect as clients; empty where they can
- * @param notQueried why the tools could not run; empty where they did
- * @param unreachable the errors of ready pods whose node does not respond, by pod
+ * @param fault why the tools cannot connect as clients; empty if they can
+ * @param notQueried why the tools could not run; empty if they ran
+ * @param unreachable the errors for ready pods whose Kubernetes node does not respond, keyed by pod
+ * name
  */
 record KafkaState(
     OptionalInt leader,
@@ -39,7 +40,8 @@ record KafkaState(
     Map<String, String> unreachable) {
 
   /**
-   * Whether host names resolve. Kafka itself tells nothing of it: a tool connects to its own pod.
+   * The result of a DNS check in the pod. A successful Kafka query does not prove that DNS works,
+   * because the tool connects to its own pod.
    */
   enum Names {
     RESOLVED,
@@ -50,13 +52,13 @@ record KafkaState(
   private static final String RESOLVED = "Host names resolve.";
 
   /**
-   * Messages about a DNS server that does not answer, by the C library of the image. A host name
-   * that does not exist has others: a pod that is down has none.
+   * Matches the errors for an unresponsive DNS server, which vary with the image's C library. Does
+   * not match unknown host errors, which are normal while a pod is down.
    */
   private static final Pattern UNRESOLVED =
       Pattern.compile("Temporary failure in name resolution|: Try again|No resolvable bootstrap");
 
-  /** The reason why the state is unknown on a busy cluster. */
+  /** The value of {@code notQueried} if the query timed out. */
   static final String SLOW = "Kafka does not respond in time";
 
   private static final Pattern LEADER = Pattern.compile("(?m)^LeaderId:\\s+(-?[0-9]{1,9})\\s*$");
@@ -66,11 +68,12 @@ record KafkaState(
       "\\s*Topic: (\\S+)\\s+Partition: ([0-9]+)\\s+Leader: (\\S+)\\s+Replicas: (\\S*)\\s+Isr: ?([0-9,]*)(?:\\s+Elr: ?([0-9,]*))?.*");
 
   /**
-   * A partition.
+   * The state of a partition.
    *
-   * @param outOfSync the ids of the brokers with replicas that are out of sync
+   * @param outOfSync the ids of the brokers with out-of-sync replicas
    * @param inSync the ids of the brokers with in-sync replicas
-   * @param eligible the ids of the brokers that may lead it although they left the others
+   * @param eligible the ids of the eligible leader replicas (ELR), which may become leader although
+   * they left the ISR
    * @param minimum {@code min.insync.replicas}, which Kafka caps at the number of replicas
    */
   record Partition(
@@ -79,7 +82,10 @@ record KafkaState(
       List<Integer> inSync,
       List<Integer> eligible,
       int minimum) {
-    /** Returns the brokers of which one has to come back, so that the partition has a leader. */
+    /**
+     * Returns the brokers that can become leader. At least one must come back if the partition is
+     * offline.
+     */
     List<Integer> candidates() {
       return !inSync.isEmpty() ? inSync : !eligible.isEmpty() ? eligible : outOfSync;
     }
@@ -93,12 +99,12 @@ record KafkaState(
     }
   }
 
-  /** Returns the state of a cluster that has no broker to ask. */
+  /** Returns the state to use when no broker can be queried. */
   static KafkaState none() {
     return of(QueryResult.none(""), Map.of());
   }
 
-  /** Reads the output of Kafka's tools, or of the program that prints the same. */
+  /** Parses the output of Kafka's tools, or of the inspect program, which uses the same format. */
   static KafkaState of(QueryResult answer, Map<String, String> unreachable) {
     String text = answer.text();
     Matcher leader = LEADER.matcher(text);
@@ -110,7 +116,8 @@ record KafkaState(
     String error = text + "\n" + answer.error();
     boolean isUnresolved = UNRESOLVED.matcher(error).find();
     Optional<String> thrown = isAnswered ? Optional.empty() : new FailureLog(error).innermost();
-    // A broker that knows its topics waits for the active controller.
+    // A timeout after the topics were listed means that the broker is waiting for the active
+    // controller.
     boolean isTimeout = thrown.isPresent() && error.contains("TimeoutException");
     boolean isLeaderless = isAnswered ? id < 0 : isTimeout && !partitions.isEmpty();
     return new KafkaState(
@@ -127,7 +134,10 @@ record KafkaState(
         Map.copyOf(unreachable));
   }
 
-  /** {@code [0,1,2]} before 4.0, objects with an id since. */
+  /**
+   * Counts the voters. Kafka prints them as {@code [0,1,2]} before 4.0, and as objects with an id
+   * since 4.0.
+   */
   private static int counted(String voters) {
     int objects = voters.split("\"id\"", -1).length - 1;
     boolean isEmpty = voters.replaceAll("[\\[\\]\\s]", "").isEmpty();
@@ -166,25 +176,28 @@ record KafkaState(
         .toList();
   }
 
-  /** Returns the partitions that match, in the order of Kafka's list. */
+  /** Returns the matching partitions, in the order that Kafka listed them. */
   Map<String, Partition> partitions(Predicate<Partition> wanted) {
     Map<String, Partition> some = new LinkedHashMap<>(partitions);
     some.values().removeIf(wanted.negate());
     return some;
   }
 
-  /** Returns whether a client with the files of the Secret cannot connect by TLS. */
+  /** Returns whether a client that uses the Secret's files fails with a TLS error. */
   boolean isTlsFault() {
     return FailureLog.isOfTls(fault);
   }
 
-  /** Returns whether the tools fail by their own files, which tells nothing about other clients. */
+  /**
+   * Returns whether the tools cannot load their own certificate or key. Other clients may still be
+   * able to connect.
+   */
   boolean hasUnusableFiles() {
     return KnownError.in("kafka", fault, word -> "").stream()
         .anyMatch(cause -> cause.rule().equals(CertificateProblems.UNUSABLE));
   }
 
-  /** Returns whether a broker has replicas, and all of them are in sync. */
+  /** Returns whether a broker has replicas and all of them are in sync. */
   boolean isInSync(int broker) {
     return partitions.values().stream().anyMatch(each -> each.inSync().contains(broker))
         && partitions.values().stream().noneMatch(each -> each.outOfSync().contains(broker));

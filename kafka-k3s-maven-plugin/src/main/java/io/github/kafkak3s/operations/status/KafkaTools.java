@@ -8,12 +8,14 @@ import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 
-/** Queries Kafka by a single program in the pod of a broker. */
+/** Queries Kafka by running a single program in a broker pod. */
 record KafkaTools(CommittedManifests committed, ClusterQueries queries) {
-  /** The API server cannot connect to the kubelet. */
+  /** The error that the API server returns if it cannot connect to the kubelet. */
   private static final String NO_CONNECTION = "error dialing backend";
 
-  /** Asks the first broker that serves clients; one that has just failed does not answer. */
+  /**
+   * Queries the serving brokers in turn until one responds, because a broker may have just failed.
+   */
   KafkaState query() {
     List<PodState> all;
     try {
@@ -33,7 +35,7 @@ record KafkaTools(CommittedManifests committed, ClusterQueries queries) {
     Map<String, String> unreachable = new TreeMap<>();
     for (ToolPod pod : pods) {
       answer = queries.kafka(pod);
-      // Another pod would be as late, and as forbidden.
+      // A timeout or a missing permission would also affect the other pods.
       if (!answer.isEmpty() || answer.isLate() || answer.error().contains("orbidden")) {
         break;
       }

@@ -16,7 +16,10 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.IntStream;
 
-/** An error message with a known cause: a row of {@code errors.yaml}, which explains the fields. */
+/**
+ * An error message with a known cause. Each instance is an entry in {@code errors.yaml}, which
+ * documents the fields.
+ */
 record KnownError(Pattern sign, YamlNode row) {
   private static final Pattern VALUE = Pattern.compile("\\$([1-9])");
   private static final Pattern WORD = Pattern.compile("\\{([^{}\"]+)}|\\$[1-9]");
@@ -34,16 +37,17 @@ record KnownError(Pattern sign, YamlNode row) {
   }
 
   /**
-   * Returns the problem behind a message.
+   * Returns the problem for the first known error that matches a message.
    *
-   * @param source who writes it, {@code kubelet}
-   * @param words returns the text for a word in braces
+   * @param source the component that produced the message, for example {@code kubelet}
+   * @param words resolves the {@code {placeholders}} in the entry
    */
   static Optional<Problem> in(String source, String message, UnaryOperator<String> words) {
     for (KnownError error : ALL.get(source)) {
       Matcher sign = error.sign.matcher(message);
       if (sign.find()) {
-        // Each alternative of a sign has its own groups.
+        // Each alternative of the pattern has its own groups, so skip the groups that did not
+        // match.
         List<String> values = IntStream.rangeClosed(1, sign.groupCount())
             .mapToObj(sign::group)
             .filter(Objects::nonNull)
@@ -58,7 +62,10 @@ record KnownError(Pattern sign, YamlNode row) {
     return Optional.empty();
   }
 
-  /** Returns whether a message may be about something that passes while Kafka starts. */
+  /**
+   * Returns whether a message may be transient while Kafka starts. Unknown messages count as
+   * transient.
+   */
   static boolean mayPass(String source, String message) {
     return ALL.get(source).stream()
         .filter(each -> each.sign.matcher(message).find())
@@ -67,7 +74,7 @@ record KnownError(Pattern sign, YamlNode row) {
         .orElse(true);
   }
 
-  /** Returns a text with values for {@code $1} to {@code $9}, and texts for its words in braces. */
+  /** Expands {@code $1} to {@code $9} and the {@code {placeholders}} in a template. */
   static String filled(String text, List<?> values, UnaryOperator<String> words) {
     return WORD.matcher(text)
         .replaceAll(each -> Matcher.quoteReplacement(

@@ -9,7 +9,10 @@ import java.util.List;
 import java.util.Optional;
 import java.util.function.Predicate;
 
-/** The nodes, volumes and storage classes of the cluster; empty without the right to list them. */
+/**
+ * The Kubernetes nodes, PersistentVolumes and StorageClasses. Empty if the user lacks permission to
+ * list them.
+ */
 record KubernetesNodes(LiveObjects objects) {
   private static final String SELECTED = "volume.kubernetes.io/selected-node";
 
@@ -17,22 +20,22 @@ record KubernetesNodes(LiveObjects objects) {
     return !objects.ofKind("Node").isEmpty();
   }
 
-  /** Returns whether a node was removed from the cluster. */
+  /** Returns whether a Kubernetes node was removed from the cluster. */
   boolean isRemoved(String name) {
     return isKnown() && objects.find("Node", name).isEmpty();
   }
 
-  /** Returns whether a node is not ready. */
+  /** Returns whether a Kubernetes node is not ready. */
   boolean isDown(String name) {
     return ready(name).filter(each -> !each.textAt("status").equals("True")).isPresent();
   }
 
-  /** Returns whether the kubelet of a node that is not ready reports why. */
+  /** Returns whether a Kubernetes node is not ready but its kubelet is still reporting. */
   boolean isReporting(String name) {
     return ready(name).filter(each -> each.textAt("status").equals("False")).isPresent();
   }
 
-  /** Returns time and message of the condition {@code Ready}. */
+  /** Returns the transition time and message of a Kubernetes node's {@code Ready} condition. */
   String readyMessage(String name) {
     return ready(name)
         .map(each -> name + " since " + Times.shown(Times.of(each.textAt("lastTransitionTime")))
@@ -48,7 +51,7 @@ record KubernetesNodes(LiveObjects objects) {
     return names(node -> node.node().textAt("spec", "unschedulable").equals("true"));
   }
 
-  /** Returns the nodes with a condition such as {@code DiskPressure}. */
+  /** Returns the Kubernetes nodes that have a condition such as {@code DiskPressure}. */
   List<String> withCondition(String pressure) {
     return names(node -> PodState.is(node, pressure));
   }
@@ -57,7 +60,7 @@ record KubernetesNodes(LiveObjects objects) {
     return objects.ofKind("Node").stream().filter(wanted).map(K8sObject::name).toList();
   }
 
-  /** Returns the allocatable {@code memory} or {@code cpu} of the largest node. */
+  /** Returns the allocatable {@code memory} or {@code cpu} of the largest Kubernetes node. */
   Optional<Quantity> maxAllocatable(String resource) {
     return objects.ofKind("Node").stream()
         .map(node -> node.node().textAt("status", "allocatable", resource))
@@ -69,7 +72,10 @@ record KubernetesNodes(LiveObjects objects) {
     return objects.ofKind("StorageClass").stream().map(K8sObject::name).toList();
   }
 
-  /** Returns the node that the volume of a claim is on; empty where any node can use it. */
+  /**
+   * Returns the Kubernetes node that holds a PVC's volume, or empty if the volume is not tied to a
+   * node.
+   */
   Optional<String> nodeOf(K8sObject claim) {
     Optional<K8sObject> volume =
         objects.find("PersistentVolume", claim.node().textAt("spec", "volumeName"));

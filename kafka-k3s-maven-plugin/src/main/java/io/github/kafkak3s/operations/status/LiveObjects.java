@@ -25,10 +25,10 @@ final class LiveObjects {
   private LiveObjects() {}
 
   /**
-   * Reads the output; an empty one has no objects.
+   * Parses kubectl output. Blank output has no objects.
    *
-   * @param name its name in error messages
-   * @throws ClusterUnreachableException where it is not the output of {@code kubectl}
+   * @param name the name to use in error messages
+   * @throws ClusterUnreachableException if the text is not {@code kubectl get -o json} output
    */
   static LiveObjects read(String name, String json) throws ClusterUnreachableException {
     LiveObjects live = new LiveObjects();
@@ -63,18 +63,18 @@ final class LiveObjects {
     }
   }
 
-  /** Returns how many pods a live workload asks for; the default of Kubernetes is 1. */
+  /** Returns the desired replica count of a live workload. The Kubernetes default is 1. */
   static int replicas(K8sObject workload) {
     int replicas = Digits.number(workload.node().textAt("spec", "replicas"), 9);
     return replicas < 0 ? 1 : replicas;
   }
 
-  /** Returns all objects but events. */
+  /** Returns all objects except events. */
   List<K8sObject> all() {
     return objects;
   }
 
-  /** Returns the times of the events. */
+  /** Returns the timestamps of all events. */
   Stream<Instant> times() {
     return events.values().stream()
         .flatMap(List::stream)
@@ -98,17 +98,20 @@ final class LiveObjects {
     return ofKind(kind).stream().filter(each -> each.name().equals(name)).findFirst();
   }
 
-  /** Returns what the cluster has for a committed object. */
+  /** Returns the live object with the same kind and name as a committed object. */
   Optional<K8sObject> find(K8sObject committed) {
     return find(committed.kind(), committed.name());
   }
 
-  /** Returns the events of an object, the newest first, without those of earlier objects. */
+  /**
+   * Returns an object's events, newest first. Excludes events of earlier objects with the same
+   * name.
+   */
   List<Event> eventsOf(K8sObject object) {
     return events.getOrDefault(object.node().textAt("metadata", "uid"), List.of());
   }
 
-  /** Returns the newest event with one of some reasons. */
+  /** Returns an object's newest event that has any of the given reasons. */
   Optional<Event> event(K8sObject object, String... reasons) {
     return eventsOf(object).stream()
         .filter(event -> List.of(reasons).contains(event.reason()))

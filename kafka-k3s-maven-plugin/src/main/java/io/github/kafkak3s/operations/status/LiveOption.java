@@ -6,16 +6,17 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /**
- * A dynamic option of the brokers. Kafka keeps it in its metadata, above its files.
+ * A dynamic broker setting. Kafka stores it in the cluster metadata, and it overrides the
+ * properties file.
  *
- * @param broker the id of its broker; empty for the default of all brokers
+ * @param broker the broker id; empty for a cluster-wide default
  */
 record LiveOption(String broker, String name, String value) {
   private static final Pattern LINE = Pattern.compile("Dynamic configs for broker (\\d+) are:"
       + "|Default configs for brokers in the cluster are:"
       + "|\\s+([a-z][\\w.-]*)=(.*) sensitive=false synonyms=\\{.*");
 
-  /** Reads the output of {@code kafka-configs --describe --entity-type brokers}. */
+  /** Parses the output of {@code kafka-configs --describe --entity-type brokers}. */
   static List<LiveOption> all(String text) {
     List<LiveOption> all = new ArrayList<>();
     String broker = "";

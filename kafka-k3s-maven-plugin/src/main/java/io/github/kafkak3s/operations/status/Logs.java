@@ -10,7 +10,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ConcurrentSkipListSet;
 
-/** The logs of containers, each fetched once. */
+/** Fetches and caches container logs. */
 final class Logs {
   private final ClusterQueries queries;
   private final Map<String, CompletableFuture<FailureLog>> logs = new ConcurrentHashMap<>();
@@ -22,9 +22,9 @@ final class Logs {
   }
 
   /**
-   * Begins to fetch what a diagnosis of the pod will read.
+   * Starts fetching the logs that the diagnosis of a pod needs.
    *
-   * @param isKafka whether its log tells also while it is ready
+   * @param isKafka whether the pod runs Kafka, whose log is also needed while the pod is ready
    */
   void prefetch(PodState pod, boolean isKafka) {
     for (ContainerState container : pod.containers()) {
@@ -51,7 +51,7 @@ final class Logs {
         }));
   }
 
-  /** Returns the pods with a log that did not come within the time limit. */
+  /** Returns the pods for which a log query timed out. */
   List<String> late() {
     return List.copyOf(late);
   }

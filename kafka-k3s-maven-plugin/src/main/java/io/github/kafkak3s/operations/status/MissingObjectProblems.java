@@ -12,7 +12,7 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
-/** Reports objects that a pod refers to and that do not exist. */
+/** Reports objects that a pod references but that do not exist. */
 record MissingObjectProblems(StatusContext context) {
   private static final String KINDS =
       "Secret|ConfigMap|ServiceAccount|PersistentVolumeClaim|PriorityClass|RuntimeClass";
@@ -24,7 +24,7 @@ record MissingObjectProblems(StatusContext context) {
   private static final Pattern KEY_OF_VOLUME = Pattern.compile(
       "volume \"([^\"]+)\" : (?:configmap )?references non-existent (?:secret|config) key: (\\S+)");
 
-  /** Returns the missing object that a message names. */
+  /** Returns the problem for the missing object or key that an error message names. */
   Optional<Problem> in(String message, PodState pod) {
     Matcher object = OBJECT.matcher(message);
     if (object.find()) {
@@ -76,7 +76,7 @@ record MissingObjectProblems(StatusContext context) {
     return Causes.of(context, isOfListener ? "missing certificate" : "missing Secret", kind, name);
   }
 
-  /** Returns whether an object exists that was missing when a message was written. */
+  /** Returns whether an object that was reported missing exists now. */
   private boolean exists(String kind, String name) {
     return kind.equals("Secret")
         ? context.queries().secrets().text().lines().anyMatch(line -> line.startsWith(name + " "))

@@ -6,9 +6,11 @@ import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
 
-/** Explains why a workload has too few pods: usually the API server rejects them. */
+/** Explains why a workload has too few pods. Usually the API server rejects them. */
 record MissingPodProblems(StatusContext context) {
-  /** Returns the problem of a live workload; empty where it has all pods. */
+  /**
+   * Returns the problem of a live workload that is missing pods, or empty if it has all of them.
+   */
   Optional<Problem> of(Workload committed) {
     return context.live().find(committed.object()).flatMap(live -> of(committed, live));
   }
@@ -25,7 +27,7 @@ record MissingPodProblems(StatusContext context) {
       return Optional.empty();
     }
     Optional<Problem> rejected = rejected(workload);
-    // With OrderedReady, each pod waits for the one before.
+    // With OrderedReady, an unready pod blocks the creation of the next pod.
     if (rejected.isPresent() || pods.stream().anyMatch(pod -> !pod.isReady())) {
       return rejected;
     }
@@ -33,7 +35,7 @@ record MissingPodProblems(StatusContext context) {
         Causes.of(context, "too few pods", workload.kind(), workload.name(), pods.size(), wanted));
   }
 
-  /** Returns why the API server rejects the pods of a workload; empty where it does not. */
+  /** Returns why the API server rejects a workload's pods, or empty if it does not. */
   Optional<Problem> rejected(K8sObject workload) {
     Stream<K8sObject> replicaSets = context.live().ofKind("ReplicaSet").stream()
         .filter(each -> each.name().startsWith(workload.name() + "-"));
@@ -60,7 +62,7 @@ record MissingPodProblems(StatusContext context) {
         .orElseThrow();
   }
 
-  /** Returns the problem of a namespace that is Terminating, if the user may list namespaces. */
+  /** Reports a namespace that is Terminating. Requires permission to list namespaces. */
   Optional<Problem> ofNamespace() {
     return context
         .namespace()

@@ -26,18 +26,18 @@ import java.util.TreeSet;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
-/** Reports what keeps the Kafka nodes from connecting to each other, or clients to them. */
+/** Reports network problems between Kafka nodes, and between clients and brokers. */
 record NetworkProblems(StatusContext context) {
   private static final String KIND = "NetworkPolicy";
 
-  /** What Kafka logs about a node that refuses connections, or whose packets are dropped. */
+  /** Matches Kafka's log messages about a Kafka node that refuses connections or drops packets. */
   private static final Pattern NO_CONNECTION =
       Pattern.compile("(?:Connection to|Disconnecting from)"
           + " node ([0-9]{1,9}) .*(could not be established|setup timeout|request timeout)");
 
   /**
-   * Returns the policy that blocks pods which are not ready. Connections that are open go on, so
-   * that only a pod that starts notices it: its init containers too, which ask the other pods.
+   * Reports a NetworkPolicy that blocks unready pods. Established connections keep working, so only
+   * starting pods are affected, including init containers that query other pods.
    */
   Optional<Problem> blocking() {
     List<String> pods = context.podNames(pod -> !pod.isReady()
@@ -68,20 +68,22 @@ record NetworkProblems(StatusContext context) {
     return context.committed().object(KIND, policy.name()).isPresent();
   }
 
-  /** Returns the committed objects with the policies and the namespaces of the cluster. */
+  /**
+   * Returns a view of the committed objects combined with the live NetworkPolicies and namespaces.
+   */
   private PolicyView livePolicies() {
     List<K8sObject> objects = new ArrayList<>(context.committed().bundle().set().objects());
     objects.removeIf(each -> each.is(KIND) || each.is("Namespace"));
     objects.addAll(context.live().ofKind(KIND));
     objects.addAll(context.nodes().objects().ofKind("Namespace"));
-    // Stands for each namespace that no policy names.
+    // A placeholder that represents every namespace that no policy selects by name.
     objects.add(object("{apiVersion: v1, kind: Namespace, metadata: {name: '-'}}"));
     List<YamlNode> nodes = objects.stream().<YamlNode>map(K8sObject::node).toList();
     ManifestSet set = ManifestSet.of("", Map.of(), Map.of("", nodes));
     return new PolicyView(ManifestModel.of(set, LintContext.NONE, new OptionCatalogues()));
   }
 
-  /** Returns the policies that block clients. */
+  /** Reports NetworkPolicies that block clients. */
   List<Problem> ofClients() {
     List<Service> services =
         services().filter(each -> !each.isHeadless() && !each.isExternal()).toList();
@@ -109,7 +111,7 @@ record NetworkProblems(StatusContext context) {
         YamlReader.readOne("", yaml, YamlLimits.MANIFESTS, new Findings()).orElseThrow());
   }
 
-  /** Returns the namespace of the live policies; the manifests may name none. */
+  /** Returns the namespace of the live policies, because the manifests may not set a namespace. */
   private String namespace() {
     return context.live().ofKind(KIND).get(0).namespace();
   }
@@ -119,8 +121,9 @@ record NetworkProblems(StatusContext context) {
   }
 
   /**
-   * A client has the Secret of a user, or the address of the Service among its settings. In another
-   * namespace, the Secret and a short address may be those of another cluster with the same name.
+   * Returns whether a pod looks like a Kafka client: it uses a user's Secret or has the Service
+   * address in its spec. In other namespaces, the Secret name or a short address may refer to a
+   * different cluster with the same name.
    */
   private boolean isClient(PodState pod, Service service, List<K8sObject> others) {
     String name = context.committed().name().replaceFirst(".*/", "");
@@ -135,14 +138,17 @@ record NetworkProblems(StatusContext context) {
         Pattern.compile("(?<![\\w-])" + Pattern.quote(service.name()) + domain + ":[0-9]{4}");
     return pod.phase().matches("Running|Pending")
         && !pod.isTerminating()
-        // Policies need not apply to the network of a node.
+        // NetworkPolicies may not apply to host network pods.
         && !pod.object().node().textAt("spec", "hostNetwork").equals("true")
         && (isOurSecret && pod.needed("Secret").stream().anyMatch(each -> each.startsWith(users))
             || pod.object().node().scalarsAt("spec").stream()
                 .anyMatch(each -> address.matcher(each.text()).find()));
   }
 
-  /** Which port a client uses is unknown, so it counts as blocked if all of them are. */
+  /**
+   * Returns the policy that blocks a client. The client's port is unknown, so all of the Service's
+   * ports must be blocked.
+   */
   private static Optional<Block> block(PolicyView view, K8sObject pod, Service service) {
     Workload source = pod.workload().orElseThrow();
     List<Block> blocks = view.bundle().kafkaWorkloads().stream()
@@ -170,7 +176,7 @@ record NetworkProblems(StatusContext context) {
     });
   }
 
-  /** Returns the committed Services that lead to Kafka. */
+  /** Returns the committed Services that select Kafka pods. */
   private Stream<Service> services() {
     ManifestModel bundle = context.committed().bundle();
     return bundle.kafkaWorkloads().stream()
@@ -178,7 +184,7 @@ record NetworkProblems(StatusContext context) {
         .distinct();
   }
 
-  /** Returns the Services by which no connection reaches a pod of Kafka. */
+  /** Reports Services that are missing or cannot route connections to a Kafka pod. */
   List<Problem> ofServices() {
     return services()
         .flatMap(each -> context.isMissing("Service", each.name())
@@ -192,7 +198,7 @@ record NetworkProblems(StatusContext context) {
     if (context.committed().nodes().stream().noneMatch(node -> node.isSelectedBy(service))) {
       return Optional.of(Causes.of(context, "no endpoints", live.name()));
     }
-    // ServiceLB of K3s assigns the addresses of nodes where the ports are free.
+    // K3s ServiceLB only assigns the addresses of Kubernetes nodes where the ports are free.
     return service.type().equals("LoadBalancer")
             && live.node().itemsAt("status", "loadBalancer", "ingress").isEmpty()
         ? Optional.of(Causes.of(context, "no external IP", live.name())
@@ -200,20 +206,24 @@ record NetworkProblems(StatusContext context) {
         : Optional.empty();
   }
 
-  /** Returns the running Kafka nodes that most others have failed to reach in the last minute. */
+  /**
+   * Reports the running Kafka nodes that the largest number of peers failed to reach in the last
+   * minute.
+   */
   Optional<Problem> unreachable() {
     KafkaState kafka = context.kafka();
     if (kafka.leader().isPresent() && kafka.underReplicated().isEmpty()) {
       return Optional.empty();
     }
     List<PodState> settled = new ProcessProblems(context).settled();
-    // The pods that log a failure, by the pod that they have tried.
+    // The pods that logged a connection failure, keyed by target pod.
     Map<String, Set<String>> sources = new TreeMap<>();
     for (PodState pod : settled) {
       context
           .log(pod)
           .since(context.time().minusSeconds(60), NO_CONNECTION)
-          // Requests also time out on busy nodes, where Kafka does not answer this goal either.
+          // Ignore request timeouts if Kafka did not answer our query either: the nodes may be
+          // overloaded.
           .filter(
               line -> kafka.leader().isPresent() || !line.found().group(2).startsWith("request"))
           .map(line -> context.committed().nameOf(Integer.parseInt(line.found().group(1))))

@@ -8,8 +8,8 @@ import java.util.TreeMap;
 import java.util.function.Predicate;
 
 /**
- * Reports nodes that are down or removed, whose pods keep an outdated status, and nodes that evict
- * pods.
+ * Reports Kubernetes nodes that are down, removed or evicting pods. The status of pods on a down or
+ * removed node is stale.
  */
 record NodeProblems(StatusContext context, KafkaState kafka) {
   List<Problem> all() {
@@ -35,7 +35,7 @@ record NodeProblems(StatusContext context, KafkaState kafka) {
     return problems;
   }
 
-  /** Returns pods that are not ready, by their node. */
+  /** Returns the matching unready pods, grouped by Kubernetes node. */
   private Map<String, List<String>> notReady(Predicate<PodState> wanted) {
     Map<String, List<String>> byNode = new TreeMap<>();
     for (PodState pod : context.pods(each -> !each.isReady() && wanted.test(each))) {
@@ -45,7 +45,10 @@ record NodeProblems(StatusContext context, KafkaState kafka) {
     return byNode;
   }
 
-  /** Kubernetes notices a failed node after 40 to 50 seconds; until then its pods are ready. */
+  /**
+   * Reports ready pods on unreachable Kubernetes nodes. Kubernetes takes 40 to 50 seconds to notice
+   * a failed node.
+   */
   private List<Problem> unreachable() {
     return context.pods().stream()
         .filter(pod -> kafka.unreachable().containsKey(pod.name()))
@@ -78,7 +81,10 @@ record NodeProblems(StatusContext context, KafkaState kafka) {
     return problems;
   }
 
-  /** The kubelet of a node that is down reports nothing; one that runs may report an error. */
+  /**
+   * Reports unready Kubernetes nodes. A silent kubelet means that the node is down; a running
+   * kubelet reports an error.
+   */
   private Problem down(List<String> names) {
     boolean isOne = names.size() == 1;
     boolean isSilent = names.stream().noneMatch(context.nodes()::isReporting);
@@ -94,12 +100,15 @@ record NodeProblems(StatusContext context, KafkaState kafka) {
         .seen(names.stream().map(context.nodes()::readyMessage));
   }
 
-  /** Returns whether the broker still replicates, so that it runs. */
+  /** Returns whether a broker is still in sync, which proves that it is running. */
   private boolean isInSync(String pod) {
     return context.committed().nodeId(pod).filter(kafka::isInSync).isPresent();
   }
 
-  /** Returns whether the node of a pod is down, without the right to list nodes. */
+  /**
+   * Infers from pod conditions that a pod's Kubernetes node is down. Used if the user cannot list
+   * nodes.
+   */
   private boolean isSilent(PodState pod) {
     return !context.nodes().isKnown()
         && pod.is("ContainersReady")

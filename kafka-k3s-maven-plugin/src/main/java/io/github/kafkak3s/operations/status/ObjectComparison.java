@@ -18,13 +18,13 @@ import java.util.Set;
 import java.util.stream.Stream;
 
 /**
- * Compares a committed object with the live one. Fields that the API server adds are no difference,
- * but additional keys of a ConfigMap are.
+ * Compares a committed object with its live counterpart. Ignores fields that the API server adds,
+ * but reports extra ConfigMap keys.
  */
 final class ObjectComparison {
   private static final Set<String> PARTS = Set.of("spec", "data", "binaryData");
 
-  /** The merge keys of lists. */
+  /** The merge keys that identify list items. */
   private static final List<String> KEYS = List.of("name", "mountPath", "containerPort", "port");
 
   /** Fields whose values are short and never secret. */
@@ -41,9 +41,9 @@ final class ObjectComparison {
   }
 
   /**
-   * Returns the differences.
+   * Returns the differences between a committed object and another version of it.
    *
-   * @param catalogue Kafka's options, to hide the passwords among them
+   * @param catalogue the catalogue of Kafka settings, used to hide password values
    */
   static List<FieldDifference> of(
       K8sObject committed, YamlNode other, Optional<OptionCatalogue> catalogue) {
@@ -115,7 +115,9 @@ final class ObjectComparison {
     return by;
   }
 
-  /** The API server normalizes quantities: 1000m becomes 1. */
+  /**
+   * Compares two values. The API server normalizes quantities, so {@code 1000m} equals {@code 1}.
+   */
   private static boolean isSame(String expected, String live) {
     if (expected.equals(live)) {
       return true;
@@ -136,7 +138,10 @@ final class ObjectComparison {
     add(path, isShown ? live : "", isShown ? expected : "");
   }
 
-  /** The files of several Kafka nodes usually differ in the same options. */
+  /**
+   * Reports differences by setting name only, because the files of several Kafka nodes usually
+   * differ in the same way.
+   */
   private void compareOptions(Map<String, String> expected, Map<String, String> live) {
     Set<String> options = new LinkedHashSet<>(expected.keySet());
     options.addAll(live.keySet());

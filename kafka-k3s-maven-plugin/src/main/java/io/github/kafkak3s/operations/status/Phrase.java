@@ -3,13 +3,13 @@ package io.github.kafkak3s.operations.status;
 import io.github.kafkak3s.core.diagnostics.Texts;
 import java.util.List;
 
-/** Names as part of a sentence, {@code a, b and c}. */
+/** Formats lists of names for messages, such as {@code a, b and c}. */
 final class Phrase {
   private static final int MAX_NAMES = 6;
 
   private Phrase() {}
 
-  /** Returns {@code a}, {@code a and b}, {@code a, b and c}; of many names the first ones. */
+  /** Returns {@code a}, {@code a and b} or {@code a, b and c}. Long lists are truncated. */
   static String of(List<String> names) {
     if (names.size() > MAX_NAMES) {
       return String.join(", ", names.subList(0, MAX_NAMES - 1)) + " and "

@@ -12,14 +12,17 @@ import java.util.function.BiPredicate;
 import java.util.stream.Collectors;
 
 /**
- * Decides whether the cluster can spare a pod of Kafka. Every help that deletes or restarts pods
- * gets its words from here: the command, or why to wait with it.
+ * Decides whether a Kafka pod can be deleted safely. Every help message that deletes or restarts
+ * pods comes from this class, and contains either the command or the reason to wait.
  */
 record PodDeletion(StatusContext context) {
-  /** How long a pod that neither fails nor serves counts as one that starts well. */
+  /** How long a pod that is neither failing nor serving is assumed to be starting normally. */
   private static final int START_MINUTES = 5;
 
-  /** Returns the command for the first pod that can be spared, or why none can. */
+  /**
+   * Returns the command that deletes the first pod that is safe to delete, or the reason why none
+   * is.
+   */
   String oneOf(List<PodState> pods) {
     List<PodState> left = pods.stream().filter(pod -> !pod.isTerminating()).toList();
     if (left.isEmpty()) {
@@ -32,7 +35,10 @@ record PodDeletion(StatusContext context) {
         .orElseGet(() -> notYet(left.get(0), loss(left.get(0)).orElseThrow()));
   }
 
-  /** Returns the commands that give a pod an empty disk, or why its disk is needed. */
+  /**
+   * Returns the commands that replace a pod's disk with an empty disk, or the reason why its data
+   * is still needed.
+   */
   String withDisk(PodState pod) {
     List<String> only =
         partitions(pod, (each, id) -> each.replicas() == 1 && each.inSync().contains(id));
@@ -56,7 +62,10 @@ record PodDeletion(StatusContext context) {
     return loss(pod).map(loss -> notYet(pod, loss)).orElse("run " + first + delete(List.of(pod)));
   }
 
-  /** Returns the commands that delete claims, which the admission policy allows only if marked. */
+  /**
+   * Returns the commands that delete PVCs. If there is an admission policy, they first add the
+   * annotation that it requires.
+   */
   String claims(List<String> names) {
     String claims = "pvc " + String.join(" ", names);
     String mark = context.kubectl("annotate " + claims + " kafka-k3s/delete=yes; ");
@@ -64,15 +73,15 @@ record PodDeletion(StatusContext context) {
         + context.kubectl("delete " + claims);
   }
 
-  /** Returns the command for pods whose claims never had a volume, so that they never ran. */
+  /** Returns the command that deletes unscheduled pods. This is safe because they never ran. */
   String unscheduled(List<PodState> pods) {
     return delete(pods.stream().filter(pod -> pod.nodeName().isEmpty()).toList());
   }
 
-  /** Returns how to restart the pods one by one. */
+  /** Returns instructions for a rolling restart. */
   String rollingRestart() {
     String restart = context.committed().isOurs()
-        ? "set restart to a new text" + CommittedManifests.APPLY_EDIT
+        ? "set restart to a new value" + CommittedManifests.APPLY_EDIT
         : context.committed().kafka().stream()
             .map(each -> restart(each.object()))
             .collect(Collectors.joining("; "));
@@ -83,7 +92,10 @@ record PodDeletion(StatusContext context) {
         .orElse(restart);
   }
 
-  /** Returns the command that restarts the pods of a workload; Flux undoes a plain one. */
+  /**
+   * Returns the command that restarts a workload's pods. With Flux, uses a field manager that Flux
+   * does not revert.
+   */
   String restart(K8sObject workload) {
     boolean isFlux = GitOps.of(context.live()).filter(GitOps::isFlux).isPresent();
     return context.kubectl("rollout restart " + workload.kind().toLowerCase(Locale.ROOT) + "/"
@@ -91,8 +103,8 @@ record PodDeletion(StatusContext context) {
   }
 
   /**
-   * Returns the steps that are left after a certificate has expired. Kafka does not start with such
-   * a one, so only older processes have it.
+   * Returns the remaining steps after a certificate has expired. Kafka cannot start with an expired
+   * certificate, so only processes that started before the expiry use it.
    */
   String afterExpiry(Optional<Instant> expiry) {
     boolean isRenewed = context
@@ -112,8 +124,8 @@ record PodDeletion(StatusContext context) {
   }
 
   /**
-   * Returns the command for pods that use an expired certificate. No new connection to them works,
-   * so there is nothing to spare: one by one, the first new pod would reject all others.
+   * Returns the command that restarts all pods with an expired certificate at once. They accept no
+   * new connections anyway, and in a rolling restart the first new pod would reject all others.
    */
   String withExpired(List<PodState> pods) {
     return pods.isEmpty()
@@ -123,7 +135,8 @@ record PodDeletion(StatusContext context) {
   }
 
   /**
-   * Returns a problem of a pod with what a rolling update, running or advised, means for others.
+   * Extends a pod's error with the effect that a running or suggested rolling update has on other
+   * pods.
    */
   Problem inRollout(PodState pod, Problem problem) {
     if (!problem.isError()) {
@@ -134,7 +147,7 @@ record PodDeletion(StatusContext context) {
       return problem.help(problem.help() + ". If the last commit caused it, revert that. Delete no"
           + " other pod meanwhile: it would get the same revision");
     }
-    // Kubernetes begins with the last pod, and does not wait for the others.
+    // Kubernetes updates the highest ordinal first, without waiting for other pods to become ready.
     return workload.stream()
         .flatMap(each -> context.live().podsOf(each).stream())
         .max(Comparator.comparing(PodState::ordinal))
@@ -145,7 +158,7 @@ record PodDeletion(StatusContext context) {
         .orElse(problem);
   }
 
-  /** Returns the pods of a StatefulSet that have an old revision, the next to be updated first. */
+  /** Returns a StatefulSet's pods that run an old revision, in the order they will be updated. */
   List<PodState> old(K8sObject workload) {
     return context.live().podsOf(workload).stream()
         .filter(pod -> pod.isOlderThan(workload))
@@ -153,7 +166,7 @@ record PodDeletion(StatusContext context) {
         .toList();
   }
 
-  /** Returns what the cluster loses if a pod is deleted now; empty where it can spare it. */
+  /** Describes the impact of deleting a pod now, or returns empty if deleting it is safe. */
   Optional<String> loss(PodState pod) {
     if (pod.isFailing()) {
       return Optional.empty();
@@ -164,10 +177,10 @@ record PodDeletion(StatusContext context) {
     boolean isWell = context.warnings(context.log(pod)).stream()
         .allMatch(each -> KnownError.mayPass("kafka", each));
     if (!pod.isServing() && isStarting && isWell) {
-      return Optional.of("its start begins again");
+      return Optional.of("its startup begins again");
     }
     if (!pod.isServing()) {
-      // It has no clients, but may be the one that keeps the leader in office.
+      // The pod serves no clients, but its vote may be needed to keep the leader.
       return pod.running().isPresent() && context.hasLeader() ? majority(pod) : Optional.empty();
     }
     return majority(pod).or(() -> replicas(pod)).or(() -> successor(pod));
@@ -199,10 +212,10 @@ record PodDeletion(StatusContext context) {
         .map(other -> "too few replicas may be in sync, as " + other.name() + " is not ready");
   }
 
-  /** Returns why the pod that takes its place would not get ready. */
+  /** Returns why the replacement pod would not become ready. */
   private Optional<String> successor(PodState pod) {
     if (context.kafka().isTlsFault()) {
-      return Optional.of("its successor would not start with the Secret as it is");
+      return Optional.of("its replacement would not start with the current Secret");
     }
     return context.workloadOf(pod).filter(pod::isOlderThan).stream()
         .flatMap(
@@ -210,10 +223,13 @@ record PodDeletion(StatusContext context) {
         .filter(other -> !other.isReady())
         .findFirst()
         .map(
-            other -> "its successor has the revision with which " + other.name() + " is not ready");
+            other -> "its replacement gets the revision on which " + other.name() + " is not ready");
   }
 
-  /** Returns what a restart costs at any time, since the cluster has nothing in reserve. */
+  /**
+   * Returns a warning if restarting a pod always interrupts writes, because the cluster has no
+   * redundancy.
+   */
   private String price(PodState pod) {
     List<String> controllers = context.controllers().all();
     boolean isNeeded = controllers.size() <= 2 && controllers.contains(pod.name())

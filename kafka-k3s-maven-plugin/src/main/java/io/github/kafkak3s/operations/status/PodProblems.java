@@ -7,13 +7,13 @@ import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
 
-/** Explains why a pod is not ready: the first step of its start that does not succeed. */
+/** Explains why a pod is not ready by finding the first startup step that fails. */
 record PodProblems(StatusContext context) {
   private static final String CANNOT_START = "cannot start";
 
   /** Returns the problem of a pod that is not ready. */
   Problem of(PodState pod) {
-    // A deleted pod has failed too, once Kafka has ended by the signal.
+    // A deleted pod also has phase Failed once Kafka exits on the signal.
     if (pod.phase().equals("Failed") && (!pod.isTerminating() || pod.isEvicted())) {
       return on(pod, stopped(pod), "will be recreated");
     }
@@ -34,7 +34,7 @@ record PodProblems(StatusContext context) {
     return pod.containers().isEmpty() ? setUp(pod) : notReady(pod);
   }
 
-  /** Returns the problem of a ready pod: a deleted claim, or restarts that may recur. */
+  /** Returns the problem of a ready pod: a deleted PVC, or restarts that may recur. */
   Optional<Problem> ofReady(PodState pod) {
     for (ContainerState container : pod.containers()) {
       Optional<Termination> end = container
@@ -54,7 +54,7 @@ record PodProblems(StatusContext context) {
         .map(each -> on(pod, each, "will lose the disk at the next restart"));
   }
 
-  /** Returns why a process failed; empty where the one that runs now has got further. */
+  /** Returns why a process failed, or empty if the current process has got past that failure. */
   private Optional<Problem> failed(PodState pod, ContainerState container, Termination end) {
     if (container.hasOutlivedFailure(context.time())) {
       return Optional.empty();
@@ -65,7 +65,8 @@ record PodProblems(StatusContext context) {
     if (!problem.rule().equals(CertificateProblems.UNUSABLE) && !isReplaced) {
       return Optional.of(problem);
     }
-    // After some restarts, the files of the tools are no older than those that Kafka failed with.
+    // After several restarts, the tools' copy of the Secret is at least as new as the copy that
+    // Kafka failed with.
     boolean isCorrected = isReplaced
         || container.restarts() >= ContainerState.MANY_RESTARTS
             && context.kafka().leader().isPresent()
@@ -86,7 +87,7 @@ record PodProblems(StatusContext context) {
     return problem.of(List.of(pod.name()), effect);
   }
 
-  /** Returns whether a StatefulSet will create the pod again. */
+  /** Returns whether the StatefulSet will recreate the pod. */
   private boolean isWanted(PodState pod) {
     return context.workloadOf(pod).flatMap(K8sObject::workload).stream()
         .allMatch(
@@ -138,7 +139,10 @@ record PodProblems(StatusContext context) {
     return on(pod, waiting(pod, container), "cannot run before it has completed");
   }
 
-  /** The program that formats disks says what it waits for, in a sentence about its pod. */
+  /**
+   * Reports a running init container. The disk formatter logs a line, starting with the pod name,
+   * that states why it is waiting.
+   */
   private Problem waiting(PodState pod, ContainerState container) {
     String last = context.log(pod, container, false).lastLine().orElse("").replaceFirst("\\.$", "");
     if (last.contains(" cannot form a new cluster")) {

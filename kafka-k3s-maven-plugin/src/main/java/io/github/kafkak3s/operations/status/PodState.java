@@ -12,7 +12,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
 
-/** A pod as the API server has it. */
+/** The live state of a pod. */
 record PodState(K8sObject object, List<ContainerState> containers) {
   static PodState of(K8sObject object) {
     List<ContainerState> containers = new ArrayList<>();
@@ -29,7 +29,7 @@ record PodState(K8sObject object, List<ContainerState> containers) {
     }
   }
 
-  /** Returns a field of a container or an init container in the spec of a pod. */
+  /** Returns a field of a container or init container in a pod spec. */
   static String spec(K8sObject pod, String container, String... path) {
     return Stream.of("initContainers", "containers")
         .flatMap(field -> pod.node().itemsAt("spec", field).stream())
@@ -47,17 +47,17 @@ record PodState(K8sObject object, List<ContainerState> containers) {
     return pods.stream().map(PodState::name).toList();
   }
 
-  /** Returns the number at the end of its name; -1 where no StatefulSet has made it. */
+  /** Returns the pod's StatefulSet ordinal, or -1 if its name does not end in a number. */
   int ordinal() {
     return Digits.number(name().substring(name().lastIndexOf('-') + 1), 6);
   }
 
-  /** Returns the node of the pod; empty before it is scheduled. */
+  /** Returns the pod's Kubernetes node, or an empty string if it is not scheduled. */
   String nodeName() {
     return object.node().textAt("spec", "nodeName");
   }
 
-  /** Returns a field of its {@code status}, such as {@code message}. */
+  /** Returns a field of the pod's {@code status}, such as {@code message}. */
   String status(String field) {
     return object.node().textAt("status", field);
   }
@@ -66,13 +66,13 @@ record PodState(K8sObject object, List<ContainerState> containers) {
     return status("phase");
   }
 
-  /** Returns when a condition got its status. */
+  /** Returns the last transition time of a condition. */
   Optional<Instant> since(String condition) {
     return condition(object, condition)
         .flatMap(each -> Times.of(each.textAt("lastTransitionTime")));
   }
 
-  /** Returns a condition by its type, {@code Ready}. */
+  /** Returns an object's condition of the given type, such as {@code Ready}. */
   static Optional<YamlNode> condition(K8sObject object, String type) {
     return object.node().itemsAt("status", "conditions").stream()
         .filter(each -> each.textAt("type").equals(type))
@@ -98,7 +98,9 @@ record PodState(K8sObject object, List<ContainerState> containers) {
     return is("Ready") && !isTerminating();
   }
 
-  /** Returns whether Kafka serves clients; its pod may wait until its replicas are in sync. */
+  /**
+   * Returns whether Kafka serves clients. The pod may still be unready while its replicas catch up.
+   */
   boolean isServing() {
     return isReady()
         || !isTerminating()
@@ -106,7 +108,7 @@ record PodState(K8sObject object, List<ContainerState> containers) {
             && containers.stream().anyMatch(each -> !each.isInit() && each.hasStarted());
   }
 
-  /** Returns whether Kafka uses renewed certificates in it without a restart. */
+  /** Returns whether Kafka in this pod loads renewed certificates without a restart. */
   boolean reloadsCertificates() {
     return object.node().itemsAt("spec", "containers").stream()
         .flatMap(container -> container.scalarsAt("args").stream())
@@ -137,21 +139,21 @@ record PodState(K8sObject object, List<ContainerState> containers) {
         .sum();
   }
 
-  /** Returns whether it has an old revision of its workload. */
+  /** Returns whether the pod runs an old revision of its workload. */
   boolean isOlderThan(K8sObject workload) {
     String revision = workload.node().textAt("status", "updateRevision");
     return !revision.isEmpty()
         && !object.labels().getOrDefault("controller-revision-hash", revision).equals(revision);
   }
 
-  /** Returns whether a workload owns it. */
+  /** Returns whether the given workload owns this pod. */
   boolean isOf(K8sObject workload) {
     String kind = workload.kind();
     String name = workload.name();
     for (YamlNode owner : object.node().itemsAt("metadata", "ownerReferences")) {
       String ownerName = owner.textAt("name");
       if (owner.textAt("kind").equals(kind) && ownerName.equals(name)
-          // The ReplicaSet of a Deployment is named like it.
+          // A Deployment's ReplicaSet is named <deployment>-<hash>.
           || kind.equals("Deployment")
               && owner.textAt("kind").equals("ReplicaSet")
               && ownerName.startsWith(name + "-")
@@ -162,12 +164,12 @@ record PodState(K8sObject object, List<ContainerState> containers) {
     return kind.equals("Pod") && name.equals(name());
   }
 
-  /** Returns the names of the claims that it mounts. */
+  /** Returns the names of the PVCs that the pod mounts. */
   List<String> claims() {
     return needed("PersistentVolumeClaim");
   }
 
-  /** Returns the names of the objects of a kind that it cannot start without. */
+  /** Returns the names of the objects of a kind that the pod requires in order to start. */
   List<String> needed(String kind) {
     return object.workload().stream()
         .flatMap(pod -> Reference.of(pod).stream())
@@ -178,19 +180,21 @@ record PodState(K8sObject object, List<ContainerState> containers) {
         .toList();
   }
 
-  /** Returns the container of Kafka, or of another program, while it runs. */
+  /** Returns the first running container that is not an init container. */
   Optional<ContainerState> running() {
     return containers.stream()
         .filter(each -> !each.isInit() && each.runningSince().isPresent())
         .findFirst();
   }
 
-  /** Returns when the process started; empty where none runs, or the pod is terminating. */
+  /**
+   * Returns when the main process started, or empty if it is not running or the pod is terminating.
+   */
   Optional<Instant> runningSince() {
     return running().filter(each -> !isTerminating()).flatMap(ContainerState::runningSince);
   }
 
-  /** Returns whether it does not get ready by waiting, as far as its status shows. */
+  /** Returns whether the pod's status shows that it will not become ready without intervention. */
   boolean isFailing() {
     return !isServing()
         && (phase().equals("Failed")

@@ -8,14 +8,14 @@ import java.util.List;
 import java.util.stream.Stream;
 
 /**
- * A problem of the running cluster.
+ * A problem in the running cluster.
  *
- * @param what the cause, as a sentence without a full stop; the same text for all affected pods
+ * @param what the cause, as a sentence without a full stop; identical for all affected pods
  * @param pods the affected pods
- * @param effect the effect, as the rest of a sentence that begins with the pods
- * @param seen the messages of Kubernetes or Kafka that show it
- * @param help the remedy
- * @param rule the id of the rule that finds the cause at build time; empty for none
+ * @param effect the consequence, as a sentence fragment that follows the pod names
+ * @param seen the Kubernetes or Kafka messages that are evidence of the problem
+ * @param help the suggested fix
+ * @param rule the id of the rule that detects the cause at build time, or empty
  */
 public record Problem(
     Severity severity,
@@ -56,7 +56,10 @@ public record Problem(
     return new Problem(other, what, pods, effect, seen, help, rule);
   }
 
-  /** Sets the affected pods: {@code of(List.of("kafka-0"), "cannot start")}. */
+  /**
+   * Returns a copy with the given pods and effect, for example {@code of(List.of("kafka-0"),
+   * "cannot start")}.
+   */
   Problem of(List<String> names, String newEffect) {
     return new Problem(severity, what, names, newEffect, seen, help, rule);
   }
@@ -73,14 +76,17 @@ public record Problem(
     return seen(event.time(), event.message());
   }
 
-  /** Adds a message with the time when it was seen. */
+  /** Returns a copy with a timestamped message added as evidence. */
   Problem seen(Instant time, String words) {
     return time.equals(Instant.MIN) || words.isBlank()
         ? seen(words)
         : seen(Times.shown(time) + ": " + words.strip());
   }
 
-  /** Adds a message of Kubernetes or Kafka, unless the cause has it. */
+  /**
+   * Returns a copy with a Kubernetes or Kafka message added as evidence, unless the cause already
+   * quotes it.
+   */
   Problem seen(String words) {
     List<String> more = new ArrayList<>(seen);
     for (String line : words.strip().split("\\R")) {
@@ -104,7 +110,7 @@ public record Problem(
     return new Problem(severity, what, pods, effect, seen, help, id);
   }
 
-  /** Returns a line without control characters and not too long. */
+  /** Makes a line safe to print by escaping control characters and truncating it. */
   static String shown(String line) {
     String visible = Texts.visible(line.strip());
     return visible.codePointCount(0, visible.length()) <= MAX_LENGTH
@@ -112,7 +118,9 @@ public record Problem(
         : visible.substring(0, visible.offsetByCodePoints(0, MAX_LENGTH)) + "…";
   }
 
-  /** Returns this problem with the pods and the severity of another one added. */
+  /**
+   * Merges two reports of the same problem, combining their pods and keeping the higher severity.
+   */
   Problem with(Problem same) {
     List<String> all =
         Stream.concat(pods.stream(), same.pods.stream()).distinct().toList();

@@ -10,8 +10,8 @@ import java.util.Optional;
 import java.util.function.Predicate;
 
 /**
- * The problems that were found, causes first. A problem hides what follows from it, but never
- * something more severe: an INFO hides no error.
+ * Collects problems, with causes first. A problem suppresses its consequences unless they are more
+ * severe; for example, an info never hides an error.
  */
 final class Problems {
   private final List<Problem> found = new ArrayList<>();
@@ -24,7 +24,10 @@ final class Problems {
     found.addAll(problems);
   }
 
-  /** Adds problems that may follow from any other one. */
+  /**
+   * Adds problems that may be mere consequences. Each is dropped if an equally or more severe
+   * problem is already known.
+   */
   void addConsequences(List<Problem> problems) {
     List<Problem> causes = List.copyOf(found);
     problems.stream()
@@ -40,12 +43,12 @@ final class Problems {
         .toList();
   }
 
-  /** Returns whether a problem names a rule, which stands for its cause. */
+  /** Returns whether any problem refers to the given rule id. */
   boolean hasRule(String id) {
     return !id.isEmpty() && found.stream().anyMatch(each -> each.rule().equals(id));
   }
 
-  /** Returns the pods that only need time. */
+  /** Returns the pods that have an info-level problem, which means that they are still starting. */
   List<String> starting() {
     return found.stream()
         .filter(Problem::isInfo)
@@ -53,7 +56,10 @@ final class Problems {
         .toList();
   }
 
-  /** Adds causes below all other ones, which are surer, and moves what may follow below them. */
+  /**
+   * Adds causes after the existing, more certain causes, and moves their possible effects to the
+   * end.
+   */
   void addAbove(Predicate<Problem> isEffect, List<Problem> causes) {
     if (!causes.isEmpty()) {
       found.addAll(causes);
@@ -61,7 +67,7 @@ final class Problems {
     }
   }
 
-  /** Returns each problem once, with all of its pods; those that only need time come last. */
+  /** Returns the problems with duplicates merged and info-level problems last. */
   List<Problem> all() {
     Map<String, Problem> byText = new LinkedHashMap<>();
     found.forEach(each -> byText.merge(each.what(), each, Problem::with));

@@ -10,9 +10,9 @@ import java.util.Optional;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
-/** Explains why the process of a container has failed, or is not ready. */
+/** Explains why a container's process has failed or is not ready. */
 record ProcessProblems(StatusContext context) {
-  /** How long Kafka nodes that have just started may fail to connect. */
+  /** How long newly started Kafka nodes may take to connect to each other. */
   private static final int CONNECT_MINUTES = 3;
 
   static final String KILLED_BY_PROBE = "KK7001";
@@ -43,7 +43,7 @@ record ProcessProblems(StatusContext context) {
     boolean isKilled = end.exitCode() == 137 || end.exitCode() == 143;
     Optional<Problem> probe = isKilled ? killedByProbe(pod, container) : Optional.empty();
     if (probe.isPresent()) {
-      // A process that waits for others fails its probe, however patient that is.
+      // Prefer a logged warning: a process that waits for peers fails its probe with any timeout.
       return warning
           .map(cause -> context.lastProbe(pod).map(cause::seen).orElse(cause))
           .orElseGet(() -> reason.map(probe.get()::seen).orElse(probe.get()));
@@ -77,10 +77,10 @@ record ProcessProblems(StatusContext context) {
   }
 
   /**
-   * Returns the problem behind a message of Kafka.
+   * Returns the problem that explains a Kafka log message.
    *
-   * @param effect begins the sentence where the cause is unknown
-   * @param log the command for the whole log
+   * @param effect the prefix of the problem text if the cause is unknown
+   * @param log the kubectl arguments that print the full log
    */
   Problem explained(PodState pod, String container, String reason, String effect, String log) {
     String text = effect + Problem.shown(reason.replaceFirst("^requirement failed: ", ""));
@@ -102,7 +102,7 @@ record ProcessProblems(StatusContext context) {
             .anyMatch(name -> node.declared().catalogue().broker(name.group()).isPresent()));
   }
 
-  /** The host name of a pod does not resolve without its headless Service. */
+  /** Reports a missing headless Service, without which pod host names do not resolve. */
   private Optional<Problem> service(String reason) {
     return context.committed().bundle().services().stream()
         .map(Service::name)
@@ -148,7 +148,7 @@ record ProcessProblems(StatusContext context) {
       return Causes.of(context, "Kafka starts", pod.name())
           .as(context.isOlder(container.runningSince(), 15) ? Severity.WARNING : Severity.INFO);
     }
-    // Probes fail until Kafka has started.
+    // Ignore probe failures from before Kafka started.
     Instant started = log.started().filter(start::isBefore).orElse(start);
     Optional<Event> last = context
         .lastProbe(pod)
@@ -158,8 +158,8 @@ record ProcessProblems(StatusContext context) {
   }
 
   /**
-   * Returns whether a Kafka node and those that its warning names have had the time to start. Until
-   * then they cannot connect to each other.
+   * Returns whether a Kafka node and the peers named in its warning have all had enough time to
+   * start. Before that, connection failures are normal.
    */
   private boolean isOverdue(PodState pod, String warning) {
     List<String> all =
@@ -170,12 +170,15 @@ record ProcessProblems(StatusContext context) {
     return settled.contains(pod.name()) && settled.containsAll(named.isEmpty() ? all : named);
   }
 
-  /** Returns the pods whose Kafka has had the time to connect to the others. */
+  /** Returns the pods where Kafka has run long enough to connect to its peers. */
   List<PodState> settled() {
     return context.pods(pod -> context.isOlder(pod.runningSince(), CONNECT_MINUTES));
   }
 
-  /** Returns why a probe fails although Kafka runs: the generated one says what it waits for. */
+  /**
+   * Returns why a probe fails although Kafka is running. The generated probe prints the reason in
+   * its output.
+   */
   private Problem ofProbe(PodState pod, ContainerState container, Event probe) {
     Matcher copying = COPYING.matcher(probe.message());
     if (copying.find()) {
@@ -193,14 +196,15 @@ record ProcessProblems(StatusContext context) {
         : Causes.of(context, "failing probe").seen(probe);
   }
 
-  /** Returns whether a probe got no answer in time. */
+  /** Returns whether a probe timed out. */
   static boolean isLate(Event probe) {
     return LATE.matcher(probe.message()).find();
   }
 
   /**
-   * Returns the log of the process that failed: the current one, or the previous one where the
-   * container runs again. The kubelet may have deleted either.
+   * Returns the log of the failed process: the previous log if the container has restarted, and
+   * otherwise the current log. Falls back to the other log, because the kubelet may have deleted
+   * either.
    */
   private FailureLog failureLog(PodState pod, ContainerState container) {
     FailureLog current = context.log(pod, container, false);

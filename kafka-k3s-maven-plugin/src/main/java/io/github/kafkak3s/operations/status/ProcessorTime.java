@@ -5,25 +5,25 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /**
- * How long a pod waits for a processor, by the numbers of Linux in it.
+ * CPU load and throttling statistics, read from Linux inside a pod.
  *
- * @param processors the number of processors of its node
- * @param load the processes that run or wait on the node, on average of a minute
- * @param waiting the share of the last minute in which the pod waited, in percent; 0 where the
- *     kernel does not count it
- * @param throttled the share of periods in which its CPU limit stopped it, in percent
+ * @param processors the number of CPUs on the Kubernetes node
+ * @param load the node's one-minute load average
+ * @param waiting the percentage of the last minute that the pod spent waiting for a CPU; 0 if the
+ * kernel does not report it
+ * @param throttled the percentage of scheduling periods in which the CPU limit throttled the pod
  */
 record ProcessorTime(int processors, double load, double waiting, double throttled) {
   private static final Pattern NUMBERS = Pattern.compile(
       "(?s)^\\s*(\\d{1,4})\\s+(\\d{1,6}\\.\\d+) .*?(?:some avg10=\\S+ avg60=(\\d{1,3}\\.\\d+).*?)?"
           + "(?:nr_periods (\\d{1,15})\\s+nr_throttled (\\d{1,15}).*)?");
 
-  /** Processes for each processor from which on Kafka misses its timeouts. */
+  /** The load per CPU above which Kafka misses its timeouts. */
   private static final int MAX_LOAD = 4;
 
   private static final int MAX_PERCENT = 50;
 
-  /** Reads the output of {@link ClusterQueries#processorTime}. */
+  /** Parses the output of {@link ClusterQueries#processorTime}. */
   static Optional<ProcessorTime> of(String text) {
     Matcher numbers = NUMBERS.matcher(text);
     if (!numbers.matches()) {

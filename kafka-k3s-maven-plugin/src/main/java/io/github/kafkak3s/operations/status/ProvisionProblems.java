@@ -6,7 +6,7 @@ import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
 
-/** Reports topics and users that are not as committed. */
+/** Reports failures to provision the committed topics and users. */
 record ProvisionProblems(StatusContext context) {
   List<Problem> all() {
     return context.committed().provisioners().stream()
@@ -21,7 +21,10 @@ record ProvisionProblems(StatusContext context) {
         : PodState.is(live, "Complete") ? reverted(live) : incomplete(live);
   }
 
-  /** The init container of the Deployment applies the desired state, and retries for ever. */
+  /**
+   * Reports a failing provisioner Deployment. Its init container applies the desired state and
+   * retries indefinitely.
+   */
   private Optional<Problem> failed(K8sObject deployment) {
     for (PodState pod : context.live().podsOf(deployment)) {
       for (ContainerState each : pod.containers()) {
@@ -54,7 +57,10 @@ record ProvisionProblems(StatusContext context) {
     return reason.map(words -> Causes.of(context, "retrying Job", job.name(), words));
   }
 
-  /** The last line of the program's log is its error; while it runs again, that of its message. */
+  /**
+   * Returns the provisioner's error: the last line of its log, or of its termination message while
+   * it is retrying.
+   */
   private Optional<String> lastLine(PodState pod, ContainerState container) {
     Optional<String> message =
         container.failure().flatMap(end -> new FailureLog(end.message()).lastLine());
@@ -67,8 +73,8 @@ record ProvisionProblems(StatusContext context) {
   }
 
   /**
-   * The name of a provisioning Job ends with the hash of its content. A revert brings back the name
-   * of a Job that is complete, so that Kubernetes does not run it again.
+   * Reports a reverted Job that did not run again. A provisioning Job's name ends in a hash of its
+   * content, so a revert restores the name of a Job that has already completed.
    */
   private Optional<Problem> reverted(K8sObject job) {
     String prefix = job.name().substring(0, job.name().lastIndexOf('-') + 1);
@@ -86,7 +92,7 @@ record ProvisionProblems(StatusContext context) {
                 + Times.shown(Times.of(later, "status", "startTime"))));
   }
 
-  /** Their names end with the hash of the desired state. */
+  /** Returns the ConfigMaps that a Job mounts. Their names end in a hash of the desired state. */
   private static List<String> configMaps(K8sObject job) {
     return job.node().itemsAt("spec", "template", "spec", "volumes").stream()
         .map(volume -> volume.textAt("configMap", "name"))

@@ -21,7 +21,7 @@ public record Rollout(
     Clock clock) {
   private static final Duration PAUSE = Duration.ofSeconds(5);
 
-  /** The time, which also passes while the cluster is queried. */
+  /** A clock that tests can replace. The timeout includes the time spent querying the cluster. */
   public interface Clock {
     Instant now();
 
@@ -40,15 +40,16 @@ public record Rollout(
     }
   };
 
-  /** Creates a wait that reports each change to {@code progress}. */
+  /** Creates a rollout watcher that reports each state change to {@code progress}. */
   public Rollout(CommittedManifests committed, ClusterQueries queries, Consumer<String> progress) {
     this(committed, queries::objects, progress, SYSTEM);
   }
 
   /**
-   * Returns whether the rollout was complete in time; {@link Status} tells why not.
+   * Waits for the rollout and returns whether it completed in time. Use {@link Status} to diagnose
+   * a timeout.
    *
-   * @throws ClusterUnreachableException where the first query fails
+   * @throws ClusterUnreachableException if the first query fails
    */
   public boolean await(Duration timeout) throws ClusterUnreachableException {
     Instant end = clock.now().plus(timeout);
@@ -74,7 +75,10 @@ public record Rollout(
     }
   }
 
-  /** The API server may be unavailable while its node restarts. */
+  /**
+   * Queries the rollout state. Tolerates failures after the first query, because the API server may
+   * be restarting.
+   */
   private List<String> missing(boolean isFirst) throws ClusterUnreachableException {
     try {
       return missing(StatusContext.read(objects.get()));
@@ -86,7 +90,10 @@ public record Rollout(
     }
   }
 
-  /** Returns the pods and workloads that are not rolled out; Kafka comes before its topics. */
+  /**
+   * Returns the pods and workloads that are not rolled out yet. Provisioners are checked only after
+   * Kafka is ready.
+   */
   private List<String> missing(LiveObjects live) {
     List<String> missing = new ArrayList<>();
     for (Workload workload : committed.kafka()) {
@@ -107,7 +114,7 @@ public record Rollout(
     return missing;
   }
 
-  /** A failed Job ends the wait: it does not run again. */
+  /** Returns whether a Job has finished. A failed Job counts, because it does not run again. */
   private static boolean isFinished(LiveObjects live, K8sObject job) {
     return live.find("Job", job.name())
         .map(each -> PodState.is(each, "Complete") || PodState.is(each, "Failed"))

@@ -5,12 +5,15 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.regex.Pattern;
 
-/** Reports pods that still have an old revision of their StatefulSet. */
+/** Reports pods that still run an old revision of their StatefulSet. */
 record StaleRevisions(StatusContext context) {
-  /** A remedy that a new revision may have brought. */
+  /** Matches problems that a new pod template may have fixed. */
   private static final Pattern OF_TEMPLATE = Pattern.compile("(?i)\\b(correct|image)\\b");
 
-  /** Returns the updates that leave ready pods as they are. */
+  /**
+   * Reports updates that are held back by the {@code OnDelete} strategy or a rolling update
+   * partition.
+   */
   List<Problem> held() {
     PodDeletion deletion = new PodDeletion(context);
     List<Problem> problems = new ArrayList<>();
@@ -36,8 +39,8 @@ record StaleRevisions(StatusContext context) {
   }
 
   /**
-   * Returns the problem of a pod that is not ready, with the remedy that is left. If the manifests
-   * have changed since it was created, that is to replace it: Kubernetes may wait for it instead.
+   * Adjusts the help for an unready pod. If the manifests changed after the pod was created,
+   * suggests deleting it, because Kubernetes may wait for the pod instead of replacing it.
    */
   Problem of(PodState pod, Problem problem) {
     PodDeletion deletion = new PodDeletion(context);
@@ -54,7 +57,7 @@ record StaleRevisions(StatusContext context) {
         : problem.help(problem.help() + ". If the new revision removes the cause, " + delete);
   }
 
-  /** Returns the rolling updates that go on. */
+  /** Reports rolling updates that are in progress. */
   List<Problem> inProgress() {
     return context.live().ofKind("StatefulSet").stream()
         .map(new PodDeletion(context)::old)

@@ -7,10 +7,11 @@ import java.util.Set;
 import java.util.regex.Pattern;
 
 /**
- * Explains why the kubelet does not start a container: volumes, network, image, command or user.
+ * Explains why the kubelet does not start a container, such as a problem with its volumes, network,
+ * image, command or user.
  */
 record StartProblems(StatusContext context) {
-  /** Events that follow once volumes and network are ready. */
+  /** The reasons of events that occur only after volumes and network are ready. */
   private static final Set<String> PROGRESS = Set.of("Pulling", "Pulled", "Created", "Started");
 
   private static final Set<String> FAILURES = Set.of(
@@ -30,8 +31,8 @@ record StartProblems(StatusContext context) {
       "SignatureValidationFailed");
 
   /**
-   * Messages that do not tell the cause, which an older event has, or that pass by themselves: a
-   * kubelet that has just started does not know ConfigMaps and Secrets yet.
+   * Matches messages to skip, because an older event has the real cause or the error is transient.
+   * For example, a newly started kubelet has not cached ConfigMaps and Secrets yet.
    */
   private static final Pattern PASSING =
       Pattern.compile("^Unable to attach or mount|failed to sync \\w+ cache|not registered$");
@@ -62,14 +63,14 @@ record StartProblems(StatusContext context) {
         .orElseThrow();
   }
 
-  /** Returns why a container waits for its image; empty where it does not wait. */
+  /** Returns why a container is waiting for its image, or empty if it is not. */
   Optional<Problem> ofImage(PodState pod, ContainerState container) {
     if (!IMAGE.contains(container.waitingFor())) {
       return Optional.empty();
     }
     ErrorContext subject = new ErrorContext(context, pod, container.name());
     Optional<Event> secret = context.live().event(pod.object(), "FailedToRetrieveImagePullSecret");
-    // Between two attempts, older kubelets report only the back-off.
+    // Between pull attempts, older kubelets report only the back-off.
     String message = secret
         .map(Event::message)
         .orElseGet(() ->
@@ -88,7 +89,10 @@ record StartProblems(StatusContext context) {
         .map(each -> each.seen(error));
   }
 
-  /** Kubernetes deletes events after an hour; the pod still tells which objects it mounts. */
+  /**
+   * Infers the cause from the objects that the pod mounts. Needed because Kubernetes deletes events
+   * after an hour.
+   */
   private Problem unexplained(PodState pod) {
     for (String map : pod.needed("ConfigMap")) {
       if (context.isMissing("ConfigMap", map)) {

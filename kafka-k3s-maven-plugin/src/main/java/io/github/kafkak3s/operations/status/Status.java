@@ -23,15 +23,18 @@ import java.util.stream.Stream;
  * @param summary the message for a cluster without problems
  */
 public record Status(List<Problem> problems, String summary) {
-  /** How long the first line waits for Kafka's tools, so that it can tell about writes. */
+  /**
+   * How long to delay the first output line for Kafka's response, so that it can report whether
+   * writes work.
+   */
   private static final Duration FIRST_LINE = Duration.ofSeconds(4);
 
   /**
-   * Queries the cluster.
+   * Queries and diagnoses the cluster.
    *
-   * @param lines gets the state of writes, pods, quorum, partitions and drift, as soon as it is
-   *     known
-   * @throws ClusterUnreachableException where the cluster does not respond
+   * @param lines receives the state of writes, pods, quorum, partitions and drift as soon as each
+   * is known
+   * @throws ClusterUnreachableException if the cluster does not respond
    */
   public static Status of(
       CommittedManifests committed, ClusterQueries queries, Consumer<String> lines)
@@ -43,13 +46,13 @@ public record Status(List<Problem> problems, String summary) {
             + Kubectl.TIMEOUT.toSeconds() + " s");
       }
     });
-    // All that takes long is done while the tools run.
+    // Compute the drift while the Kafka query is still running.
     Differences differences = Differences.of(context);
     boolean isEarly =
         Background.endsWithin(Duration.between(Instant.now(), firstLine), context.tools());
     String source = queries.source();
     long ready = context.pods(PodState::isReady).size();
-    // After a rejected revert there are more than committed.
+    // After a rejected revert, more pods can be ready than are committed.
     String replicas = ready + " of " + Math.max(ready, replicas(context)) + " pods ready";
     lines.accept(committed.name() + (source.isEmpty() ? "" : " in " + source) + ": "
         + (isEarly ? new Writes(context) + "; " : "") + replicas);
@@ -139,7 +142,7 @@ public record Status(List<Problem> problems, String summary) {
         .orElse("–");
   }
 
-  /** Returns the rows, each column as wide as its widest cell. */
+  /** Formats rows as a table with aligned columns. */
   private static List<String> aligned(List<List<String>> rows) {
     String format = IntStream.range(0, rows.get(0).size())
         .map(i -> rows.stream()

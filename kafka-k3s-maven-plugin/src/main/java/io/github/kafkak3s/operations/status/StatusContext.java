@@ -23,17 +23,17 @@ import java.util.function.Predicate;
 import java.util.stream.Stream;
 
 /**
- * The state of a cluster at one time.
+ * A snapshot of a cluster's state.
  *
- * @param live the objects of the namespace
- * @param certificates the Certificates of cert-manager in the namespace
- * @param logs the logs of its pods
- * @param tools the answer of Kafka, which comes later than all others
- * @param certificate the certificate in the pods, in PEM, and what they say about those that they
- *     reload; empty where the Certificate of cert-manager tells all
- * @param queries for what only some problems need
- * @param denied the errors of the query for the objects of the namespace
- * @param errors the errors of queries without a complete answer, such as a missing right
+ * @param live the objects in the namespace
+ * @param certificates the cert-manager Certificates in the namespace
+ * @param logs the pod logs
+ * @param tools the state reported by Kafka, which arrives later than the other results
+ * @param certificate a pod's PEM certificate and its certificate reload state; empty if the
+ * cert-manager Certificate is sufficient
+ * @param queries runs further queries that only some problems need
+ * @param denied the error output of the query for the namespace's objects
+ * @param errors the errors of incomplete queries, such as a missing permission
  */
 record StatusContext(
     LiveObjects live,
@@ -49,10 +49,11 @@ record StatusContext(
     String denied,
     List<String> errors) {
   /**
-   * Queries the cluster, and waits for all that is not Kafka itself.
+   * Queries the cluster and waits for the API server's responses. The Kafka query continues in the
+   * background.
    *
-   * @param begun gets the queries to the API server when they have begun
-   * @throws ClusterUnreachableException where the cluster does not respond
+   * @param begun receives a future for the API server queries once they have started
+   * @throws ClusterUnreachableException if the cluster does not respond
    */
   static StatusContext of(
       CommittedManifests committed, ClusterQueries queries, Consumer<CompletableFuture<?>> begun)
@@ -106,7 +107,7 @@ record StatusContext(
         .orElseGet(() -> CompletableFuture.completedFuture(QueryResult.none("")));
   }
 
-  /** Returns the objects of the namespace. */
+  /** Parses the objects of the namespace, and throws if the query failed. */
   static LiveObjects read(QueryResult objects) throws ClusterUnreachableException {
     LiveObjects live = LiveObjects.read("the answer for the namespace", objects.text());
     if (objects.isEmpty() || live.all().isEmpty() && !objects.error().isEmpty()) {
@@ -115,7 +116,7 @@ record StatusContext(
     return live;
   }
 
-  /** Answers were saved shortly after their newest timestamp. */
+  /** Returns the newest timestamp in saved output, which approximates when it was saved. */
   private static Instant newest(LiveObjects... answers) {
     return Stream.of(answers)
         .flatMap(each -> Stream.concat(
@@ -129,7 +130,10 @@ record StatusContext(
         .orElse(Instant.EPOCH);
   }
 
-  /** Returns whether an object does not exist; without the right to list its kind it may. */
+  /**
+   * Returns whether an object is known not to exist. Returns false if the user cannot list its
+   * kind.
+   */
   boolean isMissing(String kind, String name) {
     return live.find(kind, name).isEmpty()
         && !denied.contains("cannot list resource \""
@@ -137,7 +141,7 @@ record StatusContext(
             + "s\"");
   }
 
-  /** Returns whether the cluster has no pods because kafka.yaml says so, or is losing them. */
+  /** Returns whether kafka.yaml stops the cluster and all its pods are gone or terminating. */
   boolean isStopped() {
     return pods().stream().allMatch(PodState::isTerminating)
         && committed.kafka().stream().allMatch(each -> Workload.isStopped(each.object()));
@@ -147,12 +151,15 @@ record StatusContext(
     return tools.join();
   }
 
-  /** Returns the Namespace object, if the user may list namespaces. */
+  /** Returns the Namespace object, if the user has permission to list namespaces. */
   Optional<K8sObject> namespace() {
     return nodes.objects().find("Namespace", committed.namespace());
   }
 
-  /** Returns the pods and StatefulSets of all namespaces; none without the right or the time. */
+  /**
+   * Returns the pods and StatefulSets of all namespaces, or an empty list if the query is forbidden
+   * or times out.
+   */
   List<K8sObject> everywhere() {
     try {
       return LiveObjects.read("the answer for all namespaces", queries.allPods().text())
@@ -166,7 +173,7 @@ record StatusContext(
     return Controllers.of(committed, pods());
   }
 
-  /** Returns whether the quorum has a leader: by Kafka's answer, or else by the leader's log. */
+  /** Returns whether the quorum has a leader, according to Kafka or, failing that, the pod logs. */
   boolean hasLeader() {
     return kafka().leader().isPresent()
         || !kafka().isLeaderless()
@@ -174,7 +181,7 @@ record StatusContext(
             && pods().stream().anyMatch(pod -> log(pod).isLeader());
   }
 
-  /** Returns why host names do not resolve; empty where they do. */
+  /** Returns the reason why host names do not resolve, or empty if they resolve. */
   Optional<Problem> dnsProblem() {
     return dns.problem(nodes, kafka(), this::word);
   }
@@ -196,12 +203,12 @@ record StatusContext(
     return live.ofKind("StatefulSet").stream().filter(each -> pod.isOf(each)).findFirst();
   }
 
-  /** Returns the claims of a pod that exist. */
+  /** Returns the existing PVCs of a pod. */
   Stream<K8sObject> claimsOf(PodState pod) {
     return pod.claims().stream().flatMap(name -> live.find("PersistentVolumeClaim", name).stream());
   }
 
-  /** Returns the certificate in the files of a pod, which Kafka may not have read yet. */
+  /** Returns the certificate that is mounted in a pod. Kafka may not have loaded it yet. */
   Optional<X509Certificate> mountedCertificate() {
     try {
       return Identity.certificates(certificate.join().text()).stream().findFirst();
@@ -210,12 +217,15 @@ record StatusContext(
     }
   }
 
-  /** Returns the certificates of a pod that reloads them. */
+  /** Returns the certificate states reported by a pod that reloads certificates. */
   List<CertificateInUse> certificatesInUse() {
     return CertificateInUse.all(certificate.join().text());
   }
 
-  /** Returns whether only the tools fail to connect: they read a Secret that Kafka has refused. */
+  /**
+   * Returns whether only the tools fail to connect, because they read a Secret that Kafka rejected
+   * and does not use.
+   */
   boolean isToolsFault() {
     return kafka().isTlsFault()
         && certificatesInUse().stream()
@@ -223,8 +233,9 @@ record StatusContext(
   }
 
   /**
-   * Returns whether a running pod has accepted other files of the Secret than a process failed
-   * with. A pod gets the files of the moment when it is created, and later ones with a delay.
+   * Returns whether a running pod has accepted a newer version of the Secret than the version that
+   * a process failed with. A pod gets the current files when it is created, and later updates with
+   * a delay.
    */
   boolean hasNewerCertificate(PodState pod, Termination failure) {
     List<CertificateInUse> all = certificatesInUse();
@@ -236,23 +247,23 @@ record StatusContext(
             .anyMatch(each -> each.since().isAfter(created) && each.inAllPods().isAfter(failed));
   }
 
-  /** Returns the pods that apply topics and users. */
+  /** Returns the provisioner pods, which apply topics and users. */
   Stream<PodState> provisioners() {
     return committed.provisioners().stream().flatMap(each -> live.podsOf(each).stream());
   }
 
-  /** Returns whether a time is known, and more than some minutes ago. */
+  /** Returns whether a time is known and more than the given number of minutes ago. */
   boolean isOlder(Optional<Instant> since, int minutes) {
     return since.filter(time.minusSeconds(60L * minutes)::isAfter).isPresent();
   }
 
-  /** Returns whether an object was created within the last minutes. */
+  /** Returns whether an object was created within the given number of minutes. */
   boolean isNew(K8sObject object, int minutes) {
     Optional<Instant> created = Times.of(object, "metadata", "creationTimestamp");
     return created.isPresent() && !isOlder(created, minutes);
   }
 
-  /** Returns when the last process of Kafka started. */
+  /** Returns the most recent start time of any Kafka process. */
   Instant lastStart() {
     return pods().stream()
         .flatMap(pod -> pod.runningSince().stream())
@@ -261,8 +272,8 @@ record StatusContext(
   }
 
   /**
-   * Returns the warnings that a log repeats. Those of TLS count when all pods that were deleted are
-   * gone: their successors have the certificate of the Secret.
+   * Returns the repeated warnings in a log. TLS warnings are ignored until all terminating pods are
+   * gone, because their replacements use the current certificate.
    */
   List<String> warnings(FailureLog log) {
     boolean isReplacing = pods().stream()
@@ -273,7 +284,10 @@ record StatusContext(
     return log.repeatedWarnings(isReplacing ? Instant.MAX : loaded);
   }
 
-  /** Returns whether a deleted pod should be gone. Its timestamp includes the grace period. */
+  /**
+   * Returns whether a deleted pod should already be gone. The deletion timestamp includes the grace
+   * period.
+   */
   boolean isOverdue(PodState pod) {
     return isOlder(Times.of(pod.object(), "metadata", "deletionTimestamp"), 1);
   }
@@ -283,7 +297,7 @@ record StatusContext(
     return live.event(pod.object(), "Unhealthy");
   }
 
-  /** Returns the log of the process that runs in a pod; an empty one where none does. */
+  /** Returns the log of a pod's running container, or an empty log if none is running. */
   FailureLog log(PodState pod) {
     return pod.running().map(each -> log(pod, each, false)).orElse(new FailureLog(""));
   }
@@ -292,19 +306,22 @@ record StatusContext(
     return logs.get(pod, container, isPrevious);
   }
 
-  /** Returns the node of a pod; of a pod that is not scheduled, the node of its volume. */
+  /**
+   * Returns a pod's Kubernetes node. For an unscheduled pod, returns the node that holds its
+   * volume.
+   */
   Optional<String> nodeOf(PodState pod) {
     return !pod.nodeName().isEmpty()
         ? Optional.of(pod.nodeName())
         : claimsOf(pod).flatMap(claim -> nodes.nodeOf(claim).stream()).findFirst();
   }
 
-  /** Returns a command for the namespace. */
+  /** Returns a kubectl command for Kafka's namespace. */
   String kubectl(String arguments) {
     return word("kubectl") + " " + arguments;
   }
 
-  /** Returns the text for a word in braces of {@code errors.yaml} that depends on no pod. */
+  /** Resolves a {@code {placeholder}} from {@code errors.yaml} that does not depend on a pod. */
   String word(String word) {
     if (word.startsWith("correct ")) {
       String[] fields = word.substring("correct ".length()).split(" \\| ");
@@ -328,7 +345,7 @@ record StatusContext(
       case "class" ->
         word("correct storage.class of the node pool | storageClassName")
             .replace(":generate", ":generate -Dkafka-k3s.accept=KK9506");
-      // The kubelet updates the volumes of a pod when the pod changes.
+      // Annotating a pod makes the kubelet refresh its volumes immediately.
       case "refresh" ->
         "A corrected Secret reaches the pods, and this goal, within 90 seconds; at once after "
             + kubectl("annotate pod " + String.join(" ", PodState.names(pods()))

@@ -8,7 +8,7 @@ import java.time.temporal.ChronoUnit;
 import java.util.Locale;
 import java.util.Optional;
 
-/** Timestamps of the API server. */
+/** Parses and formats API server timestamps. */
 final class Times {
   private static final DateTimeFormatter JAVA_DATE =
       DateTimeFormatter.ofPattern("EEE MMM dd HH:mm:ss zzz yyyy", Locale.US);
@@ -23,12 +23,15 @@ final class Times {
     }
   }
 
-  /** Returns the time in a field of an object. */
+  /** Parses the timestamp in a field of an object. */
   static Optional<Instant> of(K8sObject object, String... path) {
     return of(object.node().textAt(path));
   }
 
-  /** Reads a time as {@link #shown} writes it, or as Java prints that of a certificate. */
+  /**
+   * Parses a time in the format of {@link #shown}, or in the format that Java uses for certificate
+   * dates.
+   */
   static Optional<Instant> ofMessage(String text) {
     try {
       return Optional.of(JAVA_DATE.parse(text, Instant::from));
@@ -37,7 +40,7 @@ final class Times {
     }
   }
 
-  /** Returns a readable time, {@code 2026-12-20 18:34:12Z}; a dash for none. */
+  /** Formats a time like {@code 2026-12-20 18:34:12Z}, or returns a dash if it is absent. */
   static String shown(Optional<Instant> time) {
     return time.map(Times::shown).orElse("–");
   }

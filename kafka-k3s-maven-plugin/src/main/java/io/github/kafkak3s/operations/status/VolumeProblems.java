@@ -6,11 +6,11 @@ import java.util.Optional;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-/** Explains why a claim has no volume. */
+/** Explains why a PVC has no volume. */
 record VolumeProblems(StatusContext context) {
   private static final String PROVISIONER = "volume.kubernetes.io/storage-provisioner";
 
-  /** Returns the problem of the first claim that is not bound, or was deleted. */
+  /** Returns the problem of a pod's first PVC that is unbound or deleted. */
   Optional<Problem> of(PodState pod) {
     return context.claimsOf(pod).flatMap(claim -> of(pod, claim).stream()).findFirst();
   }
@@ -26,12 +26,15 @@ record VolumeProblems(StatusContext context) {
     return phase.equals("Pending") ? pending(claim) : Optional.empty();
   }
 
-  /** Returns the problem of a pod whose claim was deleted. */
+  /** Returns the problem of a pod whose PVC was deleted. */
   Problem deleted(PodState pod) {
     return Causes.of(context, "deleted claim", new PodDeletion(context).withDisk(pod));
   }
 
-  /** Returns an event of any claim of a storage class: the cause is the same for all of them. */
+  /**
+   * Returns an event from any pending PVC of a storage class, because they all fail for the same
+   * reason.
+   */
   private Optional<Event> event(String storageClass, String... reasons) {
     return pending(storageClass)
         .flatMap(claim -> context.live().event(claim, reasons).stream())
@@ -45,8 +48,8 @@ record VolumeProblems(StatusContext context) {
   }
 
   /**
-   * Returns the commands that delete what keeps a wrong storage class: pending claims, their pods,
-   * and the StatefulSets without the pods that run.
+   * Returns the commands that delete the objects still using a wrong storage class: the pending
+   * PVCs, their pods, and the StatefulSets. Running pods are kept.
    */
   private String delete(String storageClass) {
     List<String> claims = pending(storageClass).map(K8sObject::name).toList();

@@ -4,13 +4,15 @@ import io.github.kafkak3s.core.diagnostics.Digits;
 import io.github.kafkak3s.manifests.nodes.KafkaNode;
 import java.util.List;
 
-/** Answers first whether clients can write. */
+/** Determines whether clients can write, which is the first thing that {@code status} reports. */
 record Writes(StatusContext context) {
   private static final String YES = "clients can write";
   private static final String NO = "clients cannot write";
   private static final String CONNECTED = "only connected clients can write: ";
 
-  /** Returns whether some or all clients cannot write, although the cluster should run. */
+  /**
+   * Returns whether some or all clients cannot write although the cluster is meant to be running.
+   */
   boolean isOutage() {
     return !context.isStopped() && (toString().startsWith(NO) || toString().startsWith(CONNECTED));
   }
@@ -46,7 +48,7 @@ record Writes(StatusContext context) {
     }
     boolean hasMajority = context.controllers().hasMajority() || context.hasLeader();
     if (kafka.isLeaderless() || !hasMajority) {
-      // Without a controller, a partition waits for each in-sync replica.
+      // Without a controller the ISR cannot shrink, so writes wait for every in-sync replica.
       String why = ": the controller quorum has no " + (hasMajority ? "leader" : "majority");
       return down == 0 ? YES + " until a broker stops" + why : NO + why;
     }
@@ -54,7 +56,7 @@ record Writes(StatusContext context) {
     if (brokers.size() - down < minimum && down > 0) {
       return NO + " with acks=all: " + down + " of " + brokers.size() + " brokers are down";
     }
-    // How many brokers may be down while partitions with the default options take writes.
+    // The number of brokers that can be down while partitions with default settings accept writes.
     int spare = number(brokers.get(0), "default.replication.factor") - minimum;
     String answer = kafka.fault().isEmpty() ? "has not answered" : "rejected a new connection";
     return (down <= spare ? YES + ", as far as the pods show" : "unknown whether " + YES)

@@ -1,5 +1,5 @@
 /**
- * The health of a running cluster and the cause of its problems, from live or saved answers of
- * {@code kubectl}.
+ * Diagnoses the health of a running cluster and the causes of its problems, from live or saved
+ * {@code kubectl} output.
  */
 package io.github.kafkak3s.operations.status;
