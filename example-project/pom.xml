@@ -3,7 +3,7 @@
          xmlns:xsi="http://www.w3.org/2001/XMLSchema-instance"
          xsi:schemaLocation="http://maven.apache.org/POM/4.0.0 http://maven.apache.org/xsd/maven-4.0.0.xsd">
   <modelVersion>4.0.0</modelVersion>
-  <!-- The parent holds versions only, the plugin's among them. In a project of your own, write them here. -->
+  <!-- The parent only manages versions, including the plugin's. In your own project, declare them here. -->
   <parent>
     <groupId>io.github.kafkak3s</groupId>
     <artifactId>kafka-k3s-parent</artifactId>
@@ -16,7 +16,7 @@
 
   <properties>
     <maven.deploy.skip>true</maven.deploy.skip>
-    <!-- Failsafe since 3.6.0 would run the integration tests in spite of -DskipTests. -->
+    <!-- Without this, Failsafe 3.6.0 and later would run the integration tests despite -DskipTests. -->
     <skipTests>false</skipTests>
     <skipITs>${skipTests}</skipITs>
   </properties>
@@ -43,8 +43,8 @@
         <executions>
           <execution>
             <id>kafka-manifests</id>
-            <!-- Leave the phase out in a project of your own (the default is verify). It is written here because the
-                 plugin is built by the same reactor: an earlier phase would ask for it before it exists. -->
+            <!-- Omit the phase in your own project (the default is verify). It is set here because the
+                 plugin is built in the same reactor, and an earlier phase would need it before it is built. -->
             <phase>verify</phase>
             <goals>
               <goal>check</goal>
@@ -52,7 +52,7 @@
             </goals>
           </execution>
           <execution>
-            <!-- The cluster of kafka.yaml, on this machine, while the integration tests run. -->
+            <!-- Runs the cluster from kafka.yaml locally during the integration tests. -->
             <id>kafka-brokers</id>
             <goals>
               <goal>start</goal>

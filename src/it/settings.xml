@@ -1,5 +1,5 @@
 <?xml version="1.0" encoding="UTF-8"?>
-<!-- Lets the builds under test take what they need from the repository of the build that runs them: works offline. -->
+<!-- Lets the test builds resolve artifacts from the outer build's local repository, so they work offline. -->
 <settings>
   <profiles>
     <profile>

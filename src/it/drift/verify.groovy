@@ -11,7 +11,7 @@ assert first.contains('If they were edited, make the change in kafka.yaml instea
 assert first =~ /(?m)^\[ERROR\] \+kind: Service|^\[ERROR\] \+spec:/
 assert runs[1] =~ /Generated deploy from kafka\.yaml: \d+ written, 0 unchanged, 1 removed/
 assert !new File(basedir, 'deploy/kafka/kafka-old-service.yaml').exists()
-// Another directory may be a running cluster: generate leaves it.
+// generate keeps the unknown directory, because it may belong to a running cluster.
 assert new File(basedir, 'deploy/gone/kafka-service.yaml').isFile()
 assert runs[2].contains('deploy is out of date with kafka.yaml: 1 gone')
 assert !runs[2].contains('Run: mvn')

@@ -3,7 +3,7 @@ def starter = new File(basedir, 'kafka.yaml').text
 assert log.contains('Wrote kafka.yaml and kafka-k3s.schema.json')
 assert starter.startsWith('# yaml-language-server: $schema=kafka-k3s.schema.json\n')
 assert starter =~ /(?m)^  clusterId: [A-Za-z0-9_][A-Za-z0-9_-]{21}$/
-// The directory is called init, which can name a cluster.
+// The directory name, init, is a valid cluster name.
 assert starter =~ /(?m)^  name: init$/
 assert new groovy.json.JsonSlurper().parse(new File(basedir, 'kafka-k3s.schema.json'))['$schema'] != null
 assert log =~ /Next: run mvn io\.github\.kafkak3s:kafka-k3s-maven-plugin:[^:]+:generate/

@@ -1,5 +1,5 @@
-// Maven is killed at random moments while it starts brokers; what it has started must be gone, and another run go on.
-// -Dkafka-k3s.kills=10 tries it more often than the default build does.
+// Kills Maven at random times while it starts brokers. Its child processes must exit, and a concurrent run must continue.
+// Use -Dkafka-k3s.kills=10 for more attempts than the default.
 import java.util.concurrent.TimeUnit
 
 def isLinux = System.getProperty('os.name') == 'Linux'
@@ -53,7 +53,7 @@ try {
   for (int i = 0; i < kills || caught == 0; i++) {
     def goal = goals[i % goals.size()]
     def killed = maven(basedir, goal, '-Dkafka-k3s.rehearse.drill=form,roll')
-    // Early moments meet Maven's own start; from the first child on it is this plugin's.
+    // Wait for the first child process, so that the kill hits the plugin rather than Maven's startup.
     await(180, "$goal starts nothing") { !killed.alive || !children(basedir).empty }
     def moment = random.nextInt(6000)
     def isOver = killed.waitFor(moment, TimeUnit.MILLISECONDS)
@@ -61,20 +61,20 @@ try {
     println "$goal killed $moment ms after its first child, with ${running.size()} of them" + (isOver ? ', already over' : '')
     caught += isOver || running.empty ? 0 : 1
     def ports = servers(basedir)
-    // bin/mvn has become Maven's JVM by exec.
+    // bin/mvn uses exec, so this process is Maven's JVM.
     killed.destroyForcibly().waitFor()
     await(60, "left behind by $goal: ${running*.pid()}") { children(basedir).empty }
-    // A process that ends loses its command line before its sockets.
+    // An exiting process loses its command line before it closes its sockets.
     await(60, "still open: $ports") { !ports.any(isOpen) }
     assert i < kills + 20
   }
-  // What is left on the disk does not disturb the next run.
+  // Leftover files must not break the next run.
   def next = maven(basedir, 'kafka-k3s:start', 'kafka-k3s:stop')
   assert next.waitFor(300, TimeUnit.SECONDS) && next.exitValue() == 0
   assert children(basedir).empty
-  // Nor have kills and clean-up touched somebody else's brokers.
+  // The kills and the cleanup must not affect the other build's brokers.
   assert otherMaven.alive && servers(other).every(isOpen)
-  // Nor does a clean end them for good, which takes their files away.
+  // The other build must restart its brokers after a clean deletes their files.
   new File(other, 'target').deleteDir()
   await(180, 'no brokers after a clean') { servers(other).any(isOpen) }
 } finally {

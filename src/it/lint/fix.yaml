@@ -1,4 +1,4 @@
-# What is fixed, and what stays.
+# The fix must change the value and keep the comments.
 apiVersion: kafka-k3s/v1
 kind: KafkaCluster
 metadata: {name: kafka, namespace: kafka}

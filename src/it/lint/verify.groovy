@@ -20,26 +20,26 @@ assert log.contains('  7 |     kafka: {replics: 3, storage: {size: 10Gi}}')
 }
 assert log.contains('kafka-k3s.manifests: there are no manifests in target')
 
-// What GitHub's upload action asks of files that come together (github/codeql-action, upload-lib and fingerprints).
+// Requirements of GitHub's SARIF upload action for multiple files (github/codeql-action, upload-lib and fingerprints).
 def json = new groovy.json.JsonSlurper()
 def reports = ['payments', 'billing'].collect { new File(basedir, "platform/reports/$it") }
 def sarifs = reports.collect { json.parse(new File(it, 'lint.sarif')) }
 assert sarifs*.version.unique() == ['2.1.0']
 def runs = sarifs*.runs.flatten()
 assert runs.every { it.results instanceof List && it.results }
-// Of runs with one key only one is taken; of uploads in one job those whose names differ by more than signs.
+// GitHub keeps only one run per key, and upload names in one job must differ by more than punctuation.
 def keys = runs.collect { [it.tool.driver.subMap('name', 'fullName', 'version', 'semanticVersion', 'guid'), it.automationDetails.id] }
 assert keys.unique(false).size() == 2
 assert runs*.automationDetails.id == ['kafka-k3s/platform/payments/', 'kafka-k3s/platform/billing/']
 assert runs*.automationDetails.id.collect { it.replaceAll('[^a-zA-Z0-9_]', '_').toUpperCase() }.unique().size() == 2
 runs*.results.flatten().each { result ->
-  // The action computes it, and warns of each that is another.
+  // Do not set GitHub's own fingerprint: the action computes it and warns about mismatches.
   assert result.partialFingerprints.keySet() == ['kafka-k3s/v1'] as Set
   def place = result.locations[0].physicalLocation
   assert place.region.startLine >= 1
   assert new File(basedir, URLDecoder.decode(place.artifactLocation.uri, 'UTF-8')).isFile()
 }
-// GitLab puts the findings of all modules into one map.
+// GitLab merges the findings of all modules, so fingerprints must be unique.
 def issues = reports.collect { json.parse(new File(it, 'gl-code-quality-report.json')) }.flatten()
 assert issues*.fingerprint.unique(false).size() == issues.size()
 assert issues.every { new File(basedir, it.location.path).isFile() }

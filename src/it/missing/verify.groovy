@@ -7,5 +7,5 @@ assert log.contains('No kafka.yaml in .: nothing to check')
 assert log.contains('[ERROR] absent.yaml: error KK0013 unreadable-input: ')
 assert log.contains('Next: run mvn kafka-k3s:generate')
 assert !log.contains('<artifactId>')
-// A goal that fails at once leaves no thread behind that complains.
+// A goal that fails early must not leave a background thread that throws.
 assert !log.contains('Exception in thread')

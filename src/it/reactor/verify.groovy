@@ -2,7 +2,7 @@ def log = new File(basedir, 'build.log').text
 assert log.contains('No kafka.yaml in .: nothing to generate')
 assert log.contains('No kafka.yaml in lib: nothing to generate')
 assert log.contains('No kafka.yaml in lib: nothing to check')
-// Each module has the parameters of its own POM, also where the goal is called at the root.
+// Each module uses the parameters from its own POM, even when the goal is invoked at the root.
 [orders: 'deploy', billing: 'manifests'].each { module, directory ->
   assert log.contains("Generated ${module}/${directory} from ${module}/kafka.yaml: ")
   assert log.contains("${module}/${directory} is up to date with ${module}/kafka.yaml")
@@ -19,12 +19,12 @@ assert !log.contains('not marked as thread-safe') && !log.contains('@threadSafe'
 }
 assert !new File(basedir, 'known.txt').exists()
 
-// A profile, a property, and what is managed for all modules count as in the module itself.
+// Profiles, properties and pluginManagement apply as if configured in the module.
 assert new File(basedir, 'staging/k8s/staging/kustomization.yaml').isFile()
 assert new File(basedir, 'staging/.secrets/staging/staging-tls.yaml').isFile()
 assert new File(basedir, 'lab/deploy/lab/kustomization.yaml').isFile()
 
-// A module may have several clusters, by an execution each: none is forgotten or overwritten.
+// A module can define several clusters, one per execution. None is skipped or overwritten.
 ['eu', 'us'].each {
   assert log.contains("Generated regions/k8s/${it} from regions/${it}.yaml: ")
   assert log.contains("regions/k8s/${it} is up to date with regions/${it}.yaml")
@@ -32,7 +32,7 @@ assert new File(basedir, 'lab/deploy/lab/kustomization.yaml').isFile()
 assert new File(basedir, 'regions/target/kafka-k3s/lint.json').text.contains('eu.yaml')
 assert new File(basedir, 'regions/target/kafka-k3s/us/lint.json').text.contains('us.yaml')
 
-// What a parent names for all modules is generated once, where it lies.
+// A kafka.yaml that a parent configures for all modules is generated once, in the module that contains it.
 assert new File(basedir, 'platform/deploy/platform/kustomization.yaml').isFile()
 assert log.contains('Skipping generate: platform/kafka.yaml belongs to platform')
 assert log.contains('Skipping check: platform/kafka.yaml belongs to platform')

@@ -1,4 +1,4 @@
-# What the lint calls an error is not started.
+# A cluster with lint errors is not started.
 apiVersion: kafka-k3s/v1
 kind: KafkaCluster
 metadata: {name: kafka, namespace: kafka}

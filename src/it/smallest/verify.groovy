@@ -9,6 +9,6 @@ assert log.contains("Generated deploy from kafka.yaml: ${count} written, 0 uncha
 assert log.contains("Generated deploy from kafka.yaml: 0 written, ${count} unchanged, 0 removed")
 assert log.contains('deploy is up to date with kafka.yaml')
 assert log.contains('[ERROR] deploy/kafka is not deployed in namespace kafka')
-// Not those of Maven itself: about repositories, and in Maven 4 about its own POM where a goal stands before a phase.
+// Ignore Maven's own warnings: about repositories and, in Maven 4, about reattaching the POM when a goal precedes a phase.
 def ofMaven = ['Could not transfer', 'already attached, replacing previous instance']
 assert log.readLines().findAll { line -> line.contains('[WARNING]') && !ofMaven.any { line.contains(it) } } == []

@@ -15,9 +15,9 @@ import org.yaml.snakeyaml.LoaderOptions;
 import org.yaml.snakeyaml.Yaml;
 
 /**
- * Decides about requests by ValidatingAdmissionPolicies, as the API server would. Reads a list of
- * {@code {policies, namespaces, requests}} as JSON, and prints a line for each request: its name,
- * and {@code allowed} or the message.
+ * Evaluates ValidatingAdmissionPolicies like the API server. It reads a JSON list of {@code
+ * {policies, namespaces, requests}} and prints each request's name with {@code allowed} or the
+ * denial message.
  */
 final class Admission {
   private static final Cel CEL = CelFactory.standardCelBuilder()
@@ -95,7 +95,7 @@ final class Admission {
     admission.put(
         "resource", Map.of("group", request.get("group"), "resource", request.get("resource")));
     admission.put("options", request.getOrDefault("options", Map.of()));
-    // The API server leaves out what is empty.
+    // The API server omits empty fields.
     Map.of("sub", "subResource", "namespace", "namespace", "objectName", "name")
         .forEach((from, to) -> {
           if (!"".equals(request.getOrDefault(from, ""))) {
@@ -138,7 +138,7 @@ final class Admission {
     return program.eval(values);
   }
 
-  /** Variables, each evaluated when an expression needs it. */
+  /** The policy's variables, evaluated only when an expression uses them. */
   private static final class Lazy extends AbstractMap<String, Object> {
     private final Map<String, Object> expressions = new LinkedHashMap<>();
     private final Map<String, Object> values;
@@ -168,7 +168,7 @@ final class Admission {
     }
   }
 
-  /** Numbers are 64 bits wide in the language. */
+  /** Converts parsed YAML for CEL: integers become 64-bit and null fields are removed. */
   private static Object plain(Object tree) {
     if (tree instanceof Integer number) {
       return number.longValue();

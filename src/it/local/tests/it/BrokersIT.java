@@ -20,7 +20,7 @@ import org.junit.jupiter.api.Assertions;
 import org.junit.jupiter.api.Assumptions;
 import org.junit.jupiter.api.Test;
 
-/** Runs in each module and prints what it got, for verify.groovy. */
+/** Runs in each module and prints the broker details that verify.groovy checks. */
 class BrokersIT {
   @Test
   void producesAndConsumes() throws Exception {

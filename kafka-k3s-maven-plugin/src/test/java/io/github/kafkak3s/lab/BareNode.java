@@ -17,13 +17,13 @@ import java.util.function.Predicate;
 import java.util.stream.Stream;
 
 /**
- * One node of {@link BareNodes}: a properties file, a directory, and the processes that use them.
- * Every wait is bounded and fails with the end of the node's log.
+ * A Kafka node of {@link BareNodes}, with its properties file, directory and processes. Every wait
+ * has a timeout and fails with the tail of the node's log.
  */
 final class BareNode {
-  /** What a process that has ended left. */
+  /** The exit code and output of a finished process. */
   record Ended(int exit, String output) {
-    /** Tells whether it failed, and said this. */
+    /** Returns whether the process failed and its output contains the given text. */
     boolean refusedWith(String text) {
       return exit != 0 && output.contains(text);
     }
@@ -45,7 +45,7 @@ final class BareNode {
   private int logs;
   private int tools;
 
-  /** Sets a node up. */
+  /** Creates the node's directory and properties file. */
   BareNode(BareMachine machine, String address, Path directory, BareOptions options)
       throws IOException {
     this.machine = machine;
@@ -54,26 +54,26 @@ final class BareNode {
     configure(options);
   }
 
-  /** Replaces the properties file; a process that runs keeps what it has read. */
+  /** Rewrites the properties file. A running process is not affected. */
   BareNode configure(BareOptions other) throws IOException {
     options = other;
     Files.write(file(), other.lines(), StandardCharsets.UTF_8);
     return this;
   }
 
-  /** Sets options of the JVM, {@code KAFKA_OPTS} of the pod. */
+  /** Sets JVM options, the equivalent of a pod's {@code KAFKA_OPTS}. */
   BareNode configureJvm(String kafkaOpts) {
     environment = Map.of("JDK_JAVA_OPTIONS", kafkaOpts);
     return this;
   }
 
-  /** Starts the node by another release from now on. */
+  /** Uses another Kafka release for subsequent starts. */
   BareNode upgrade(BareMachine other) {
     machine = other;
     return this;
   }
 
-  /** Returns the options that the node was made with. */
+  /** Returns the node's current server properties. */
   BareOptions options() {
     return options;
   }
@@ -83,12 +83,12 @@ final class BareNode {
     return address;
   }
 
-  /** Returns the directory that {@code log.dirs} names. */
+  /** Returns the directory in {@code log.dirs}. */
   Path disk() {
     return Path.of(options.get("log.dirs"));
   }
 
-  /** Formats the disk for the cluster that all nodes of the lab belong to. */
+  /** Formats the disk with the default test cluster ID. */
   BareNode format(String... more) throws IOException, InterruptedException {
     Ended ended = tryFormat(BareNodes.CLUSTER_ID, more);
     if (ended.exit() != 0) {
@@ -97,7 +97,7 @@ final class BareNode {
     return this;
   }
 
-  /** Runs {@code kafka-storage format}, whatever comes of it. */
+  /** Runs {@code kafka-storage format} and returns the result, even if it fails. */
   Ended tryFormat(String clusterId, String... more) throws IOException, InterruptedException {
     List<String> words = new ArrayList<>(List.of(
         "kafka.tools.StorageTool",
@@ -109,7 +109,7 @@ final class BareNode {
     return run("-Xmx96m", Map.of(), words);
   }
 
-  /** Runs a main class of Kafka to its end. */
+  /** Runs a Kafka main class and waits for it to exit. */
   Ended run(String heap, Map<String, String> environment, List<String> words)
       throws IOException, InterruptedException {
     tools++;
@@ -122,12 +122,12 @@ final class BareNode {
     return new Ended(tool.exitValue(), Files.readString(output));
   }
 
-  /** Starts the node and does not wait. */
+  /** Starts the node without waiting for it. */
   BareNode start() throws IOException {
     return start("-Xmx192m");
   }
 
-  /** Starts the node with JVM options of its own. */
+  /** Starts the node with the given heap option. */
   BareNode start(String heap) throws IOException {
     if (process != null && process.isAlive()) {
       throw new IllegalStateException("already runs");
@@ -146,19 +146,19 @@ final class BareNode {
     return start().awaitPort(BareNodes.CLIENT_PORT);
   }
 
-  /** Waits until a port of the node answers. */
+  /** Waits until the node accepts connections on a port. */
   BareNode awaitPort(int port) throws IOException, InterruptedException {
     await("port " + port, log -> answers(port));
     return this;
   }
 
-  /** Waits until the log of the present process holds a text. */
+  /** Waits until the log of the current process contains a text. */
   BareNode awaitLog(String text) throws IOException, InterruptedException {
     await(text, log -> log.contains(text));
     return this;
   }
 
-  /** Waits until the log of the present process holds one of two texts. */
+  /** Waits until the log of the current process contains either of two texts. */
   BareNode awaitLogOf(String one, String other) throws IOException, InterruptedException {
     await(one + " or " + other, log -> log.contains(one) || log.contains(other));
     return this;
@@ -175,7 +175,7 @@ final class BareNode {
     }
   }
 
-  /** Waits until the node ends by itself. */
+  /** Waits until the process exits by itself. */
   Ended awaitEnd() throws IOException, InterruptedException {
     if (!process.waitFor(SECONDS, TimeUnit.SECONDS)) {
       throw new IllegalStateException("still runs; log:\n" + tail());
@@ -183,12 +183,12 @@ final class BareNode {
     return new Ended(process.exitValue(), log());
   }
 
-  /** Tells whether the process is there. */
+  /** Returns whether the process is running. */
   boolean runs() {
     return process.isAlive();
   }
 
-  /** Tells whether a port of the node answers at this moment. */
+  /** Returns whether the node currently accepts connections on a port. */
   boolean answers(int port) {
     try (Socket socket = new Socket()) {
       socket.connect(new InetSocketAddress(address, port), 1_000);
@@ -198,28 +198,28 @@ final class BareNode {
     }
   }
 
-  /** Returns what the present process has written so far. */
+  /** Returns the output of the current process so far. */
   String log() throws IOException {
     return Files.readString(directory.resolve("kafka-" + logs + ".log"));
   }
 
-  /** Ends the process as a failing host does. */
+  /** Kills the process with SIGKILL to simulate a host failure. */
   BareNode kill() {
     process.destroyForcibly();
     process.onExit().orTimeout(30, TimeUnit.SECONDS).join();
     return this;
   }
 
-  /** Ends the process as a kubelet does that has the time, by SIGTERM. */
+  /** Stops the process gracefully with SIGTERM, like the kubelet. */
   BareNode stop() throws IOException, InterruptedException {
     stop(List.of(this));
     return this;
   }
 
-  /** Ends the processes of nodes together, as where their pods are deleted. */
+  /** Stops several nodes concurrently with SIGTERM, as if their pods were deleted. */
   static void stop(Collection<BareNode> nodes) throws IOException, InterruptedException {
     for (BareNode node : nodes) {
-      // Not Process.destroy: it would close the pipe whose end means that this process is gone.
+      // Avoid Process.destroy: it closes stdin, which the child interprets as the parent's exit.
       node.process.toHandle().destroy();
     }
     for (BareNode node : nodes) {
@@ -227,7 +227,7 @@ final class BareNode {
     }
   }
 
-  /** Empties the disk, as a new volume is. */
+  /** Empties the disk to simulate a new volume. */
   BareNode loseDisk() throws IOException {
     try (Stream<Path> files = Files.walk(disk())) {
       for (Path each : files.sorted(Comparator.reverseOrder()).toList()) {
@@ -249,7 +249,9 @@ final class BareNode {
     return log.substring(Math.max(0, log.length() - 4_000));
   }
 
-  /** Starts a main class, the first of the words, with the others as its arguments. */
+  /**
+   * Launches a JVM. The first element of {@code words} is the main class; the rest are arguments.
+   */
   private Process launch(
       String heap, Map<String, String> environment, List<String> words, Path output)
       throws IOException {

@@ -11,24 +11,25 @@ import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 
 /**
- * Nodes of one Kafka release that are started from bare properties files, without bundles, images
- * or Kubernetes: what is left is the behaviour of Kafka itself. Node <i>n</i> has a loopback
- * address and the host name {@code kafka-n}, also as the pod of a cluster {@code kafka} has it;
- * {@code kafka-bootstrap} are the first three.
+ * Kafka nodes of one release, started from plain properties files to test Kafka's own behaviour
+ * without bundles, images or Kubernetes.
+ *
+ * <p>Node <i>n</i> has its own loopback address, the host name {@code kafka-n} and the matching pod
+ * DNS name. {@code kafka-bootstrap} resolves to the first three nodes.
  */
 final class BareNodes implements AutoCloseable {
-  /** The cluster that nodes are formatted for unless a case says otherwise. */
+  /** The default cluster ID for formatting disks. */
   static final String CLUSTER_ID = "q3mBf0RzTkSVh7nXw2LdYA";
 
-  /** The port of listener PLAINTEXT. */
+  /** The port of the PLAINTEXT listener. */
   static final int CLIENT_PORT = 9092;
 
-  /** The port of listener CONTROLLER. */
+  /** The port of the CONTROLLER listener. */
   static final int CONTROLLER_PORT = 9093;
 
   /**
-   * Makes nodes small and cases short, and decides nothing that a case is about: one partition for
-   * each of Kafka's own topics, and short sessions.
+   * Settings that make tests faster and lighter without affecting the behaviour under test: one
+   * partition per internal topic and short session timeouts.
    */
   static final List<String> SMALL = List.of(
       "log.cleaner.dedupe.buffer.size=2097152",
@@ -49,49 +50,51 @@ final class BareNodes implements AutoCloseable {
     this.machine = machine;
   }
 
-  /** Prepares a directory for nodes of a release, {@code 4.3.1}; none runs yet. */
+  /**
+   * Prepares an environment for a Kafka release such as {@code 4.3.1}, without starting any node.
+   */
   static BareNodes of(String release) throws IOException, LocalException {
     List<String> names = IntStream.range(0, 10).mapToObj(BareNodes::names).toList();
     return new BareNodes(release, BareMachine.of(release, names));
   }
 
-  /** Returns what a node is called, and those that clients may ask first all together. */
+  /** Returns a node's host names. The first three nodes also share the bootstrap name. */
   private static String names(int node) {
     String name = "kafka-" + node;
     return name + " " + name + ".kafka.kafka.svc.cluster.local"
         + (node < 3 ? " kafka-bootstrap" : "");
   }
 
-  /** Returns the machine that the nodes run on. */
+  /** Returns the environment that the nodes run in. */
   BareMachine machine() {
     return machine;
   }
 
-  /** Tells whether the nodes are of this line or a later one, {@code 4.1}. */
+  /** Returns whether the Kafka release is at least the given minor version, such as {@code 4.1}. */
   boolean since(String line) {
     return Reproduces.Releases.compare(release, line) >= 0;
   }
 
-  /** Returns options of a node with both roles; the voters are the nodes of these ids. */
+  /** Returns the config of a combined broker and controller, with the given voter IDs. */
   BareOptions combined(int id, int... voters) {
     return options(id, "broker,controller", voters)
         .with("listeners", listener("PLAINTEXT", id) + "," + listener("CONTROLLER", id))
         .with("advertised.listeners", "PLAINTEXT://kafka-" + id + ":" + CLIENT_PORT);
   }
 
-  /** Returns options of a controller. */
+  /** Returns the config of a dedicated controller. */
   BareOptions controller(int id, int... voters) {
     return options(id, "controller", voters).with("listeners", listener("CONTROLLER", id));
   }
 
-  /** Returns options of a broker. */
+  /** Returns the config of a dedicated broker. */
   BareOptions broker(int id, int... voters) {
     return options(id, "broker", voters)
         .with("listeners", listener("PLAINTEXT", id))
         .with("advertised.listeners", "PLAINTEXT://kafka-" + id + ":" + CLIENT_PORT);
   }
 
-  /** Returns options of a node that gives up after 15 s without a quorum, instead of 60. */
+  /** Shortens the broker registration timeout from 60 s to 15 s. */
   static BareOptions impatient(BareOptions options) {
     return options.with("initial.broker.registration.timeout.ms", "15000");
   }
@@ -105,20 +108,20 @@ final class BareNodes implements AutoCloseable {
         .with("log.dirs", root().resolve("disk-" + id).toString());
   }
 
-  /** Returns the address {@code NAME://127.a.b.c:port} of a node's own listener. */
+  /** Returns a node's listener in the form {@code NAME://127.a.b.c:port}. */
   String listener(String name, int node) {
     return name + "://" + address(node) + ":"
         + (name.equals("CONTROLLER") ? CONTROLLER_PORT : CLIENT_PORT);
   }
 
-  /** Returns voters as {@code controller.quorum.voters} has them. */
+  /** Returns the {@code controller.quorum.voters} value for the given node IDs. */
   static String voters(int... ids) {
     return Arrays.stream(ids)
         .mapToObj(id -> id + "@kafka-" + id + ":" + CONTROLLER_PORT)
         .collect(Collectors.joining(","));
   }
 
-  /** Returns the directory of all that the lab writes; it is deleted in the end. */
+  /** Returns the working directory, which is deleted on close. */
   Path root() {
     return machine.directory();
   }
@@ -128,14 +131,14 @@ final class BareNodes implements AutoCloseable {
     return machine.address(node);
   }
 
-  /** Sets up a node at the address of its number. */
+  /** Creates a node on the loopback address with the given index. */
   BareNode node(int number, BareOptions options) throws IOException {
     Path directory = root().resolve("node-" + nodes);
     nodes++;
     return new BareNode(machine, address(number), directory, options);
   }
 
-  /** Starts a client that knows these brokers, by number; its requests fail after 10 s. */
+  /** Starts a client that bootstraps from the given brokers. Its requests time out after 10 s. */
   LabClient client(int... brokers) throws IOException, InterruptedException {
     String bootstrap = Arrays.stream(brokers)
         .mapToObj(broker -> "kafka-" + broker + ":" + CLIENT_PORT)

@@ -3,13 +3,13 @@ package io.github.kafkak3s.lab;
 import java.util.ArrayList;
 import java.util.List;
 
-/** The lines of a properties file, in order; each change makes a new one. */
+/** An immutable, ordered list of the lines of a properties file. */
 record BareOptions(List<String> lines) {
   BareOptions {
     lines = List.copyOf(lines);
   }
 
-  /** Returns options with this one set, in its place where it is set already. */
+  /** Returns a copy with the property set, keeping its position if it is already present. */
   BareOptions with(String key, String value) {
     String line = key + "=" + value;
     if (lines.stream().noneMatch(each -> each.startsWith(key + "="))) {
@@ -19,20 +19,20 @@ record BareOptions(List<String> lines) {
         lines.stream().map(each -> each.startsWith(key + "=") ? line : each).toList());
   }
 
-  /** Returns options without this one. */
+  /** Returns a copy without the given property. */
   BareOptions without(String key) {
     return new BareOptions(
         lines.stream().filter(each -> !each.startsWith(key + "=")).toList());
   }
 
-  /** Returns options with a line at the end, whether its key stands above or not. */
+  /** Returns a copy with a line appended, even if that duplicates a key. */
   BareOptions and(String line) {
     List<String> more = new ArrayList<>(lines);
     more.add(line);
     return new BareOptions(more);
   }
 
-  /** Returns the value of an option that is set. */
+  /** Returns the value of a property, which must be set. */
   String get(String key) {
     return lines.stream()
         .filter(each -> each.startsWith(key + "="))

@@ -25,23 +25,23 @@ import javax.net.ssl.X509TrustManager;
 import javax.security.auth.x500.X500Principal;
 
 /**
- * Certificates that are renewed while the nodes run, and what works after the first ones have
- * expired. The files are behind symbolic links, as in the volume of a Secret.
+ * Renews certificates while Kafka runs, and tests which operations still work after the old
+ * certificates expire. The files are behind symbolic links, as in a Secret volume.
  */
 class CertificateRenewalConsequences {
-  /** Long enough to boot three nodes on a busy machine. */
+  /** The lifetime of the first certificate, long enough to start three nodes on a busy machine. */
   private static final Duration LIFETIME = Duration.ofSeconds(150);
 
   private static final int BROKER_PORT = 9094;
   private static final int[] VOTERS = {0, 1, 2};
 
-  /** What makes nodes use a renewed certificate, and how controllers authenticate to each other. */
+  /** How nodes reload a renewed certificate, and how controllers authenticate to each other. */
   private enum Renewal {
-    /** Altering an option of each broker; client certificates between controllers. */
+    /** Reload by altering a config on each broker; controllers use client certificates. */
     ALTERED("SSL"),
-    /** The same, with a password between controllers. */
+    /** Reload by altering a config on each broker; controllers use a password. */
     ALTERED_WITH_PASSWORD("SASL_SSL"),
-    /** {@link RenewingSslEngineFactory}; client certificates between controllers. */
+    /** Reload through {@link RenewingSslEngineFactory}; controllers use client certificates. */
     ENGINE_FACTORY("SSL");
 
     private final String controllerProtocol;
@@ -70,7 +70,7 @@ class CertificateRenewalConsequences {
         .with("ssl.truststore.type", "PEM")
         .with("ssl.truststore.location", nodes.root().resolve("volume/ca.crt").toString())
         .with("listener.name.broker.ssl.client.auth", "required")
-        // As after hours: controllers have no connections left of the last election.
+        // Close idle connections quickly, so none survives from the last election.
         .with("connections.max.idle.ms", "10000")
         .with("default.replication.factor", "3")
         .with("min.insync.replicas", "2");
@@ -97,7 +97,7 @@ class CertificateRenewalConsequences {
         : options.with("listener.name.controller.ssl.client.auth", "required");
   }
 
-  /** Writes the files as the kubelet does: a new directory, then another target of ..data. */
+  /** Updates the files like the kubelet: writes a new directory, then repoints {@code ..data}. */
   private static BigInteger mount(BareNodes nodes, Identity identity, String version)
       throws IOException, GeneralSecurityException {
     Path volume = Files.createDirectories(nodes.root().resolve("volume"));
@@ -159,8 +159,8 @@ class CertificateRenewalConsequences {
   }
 
   /**
-   * Boots nodes, renews their certificates without a restart, waits until the first ones have
-   * expired, and kills the quorum's leader.
+   * Starts the nodes, renews their certificates without a restart, waits until the old certificates
+   * expire, and kills the quorum leader.
    *
    * @return the killed node
    */
@@ -183,7 +183,7 @@ class CertificateRenewalConsequences {
     BigInteger serial = mount(lab, authority.issue(subject, names, List.of()), "second");
     for (int id : VOTERS) {
       if (renewal != Renewal.ENGINE_FACTORY) {
-        // The default value: it counts that the option is set.
+        // Any config change triggers a reload, even one that sets the default value.
         client.alterBroker(id, "background.threads", "10");
       }
       awaitPresented(nodes.get(id), serial);
@@ -195,7 +195,7 @@ class CertificateRenewalConsequences {
     return nodes.get(client.awaitQuorum(VOTERS.length, VOTERS.length).leader()).kill();
   }
 
-  /** The quorum elects another leader, and the killed node joins again. */
+  /** Asserts that the quorum elects a new leader and that the killed node rejoins. */
   private static void assertOutlivesExpiry(String release, Renewal renewal) throws Exception {
     try (BareNodes lab = BareNodes.of(release)) {
       LabClient client = lab.client(VOTERS);

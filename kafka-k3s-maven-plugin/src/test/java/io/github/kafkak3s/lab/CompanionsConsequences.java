@@ -30,8 +30,8 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /**
- * Kafka Streams and Kafka Connect work as their pages in docs show them, and brokers refuse them
- * nothing that they need. Where one of their ACLs is missing, brokers refuse what it allows.
+ * Tests the documented Kafka Streams and Kafka Connect setups. Their generated ACLs must be
+ * sufficient, and denying any one of them must cause an authorization failure.
  */
 class CompanionsConsequences {
   private static final String KAFKA_YAML = """
@@ -53,9 +53,9 @@ class CompanionsConsequences {
   @TempDir
   private Path directory;
 
-  /** An ACL as the state of the cluster has it. */
+  /** An ACL from the provisioner's state file. */
   private record Acl(String operation, String resource, String pattern) {
-    /** Returns a user that is denied this, and has a number of its own. */
+    /** Returns the YAML for a numbered user who is denied this ACL. */
     String without(String spec, int number) {
       String name = pattern.replace("app0", "app" + number);
       return user(
@@ -66,12 +66,12 @@ class CompanionsConsequences {
     }
   }
 
-  /** A program that runs as a user. */
+  /** An application that connects as a given Kafka user. */
   private interface Program {
-    /** Starts it. */
+    /** Starts the application. */
     Process start(EmittedCluster cluster, String user) throws Exception;
 
-    /** Asks it for work, and returns whether it has done some. */
+    /** Gives the application some input and returns whether it has produced output. */
     boolean works(EmittedCluster cluster, String user) throws Exception;
   }
 
@@ -177,10 +177,7 @@ class CompanionsConsequences {
         });
   }
 
-  /**
-   * Creates a connector if there is none and the worker is ready for it; one that is not lets
-   * requests wait.
-   */
+  /** Tries to create a connector. Failures are ignored, because the worker may not be ready yet. */
   private static void create(EmittedCluster cluster, String name, String config) throws Exception {
     URI uri = URI.create("http://" + address(cluster) + ":8083/connectors");
     HttpRequest request = HttpRequest.newBuilder(uri)
@@ -192,7 +189,7 @@ class CompanionsConsequences {
     try {
       HttpClient.newHttpClient().send(request, HttpResponse.BodyHandlers.discarding());
     } catch (ConnectException | HttpTimeoutException e) {
-      // The next attempt is soon.
+      // The caller retries.
     }
   }
 
@@ -220,12 +217,15 @@ class CompanionsConsequences {
       for (int i = 0; i < acls.size(); i++) {
         run(cluster, program, "app" + (i + 1), acls.get(i).operation().toUpperCase(Locale.ROOT));
       }
-      // The first one may have gone on after it had done its work.
+      // The first application may have made more requests after producing its output.
       assertEquals(Set.of(), denied(cluster, "app0"));
     }
   }
 
-  /** Runs a program until it works, or until it is denied an operation. */
+  /**
+   * Runs an application until it works or, if an operation is given, until that operation is
+   * denied.
+   */
   private void run(EmittedCluster cluster, Program program, String user, String operation)
       throws Exception {
     Process process = program.start(cluster, user);
@@ -245,8 +245,8 @@ class CompanionsConsequences {
   }
 
   /**
-   * Returns the operations that the broker has denied to a user. Connect would like to see the
-   * options of its topics, and does without.
+   * Returns the operations that the broker has denied to a user. DESCRIBE_CONFIGS is ignored,
+   * because Connect attempts it but does not need it.
    */
   private static Set<String> denied(EmittedCluster cluster, String user) throws IOException {
     Matcher denial = Pattern.compile("User:" + user + " is Denied operation = (\\w+)")

@@ -17,23 +17,25 @@ import java.util.List;
 import java.util.Map;
 
 /**
- * What the nodes of K3s do for clients outside: they open the ports that the emitted Services of
- * type NodePort and LoadBalancer ask for, and Traefik's, and hand connections on to the pods that
- * the Services select. One loopback address stands for all nodes.
+ * Simulates external access to a K3s cluster. It listens on the ports of the generated NodePort and
+ * LoadBalancer Services and of Traefik, and forwards connections to the selected pods. One loopback
+ * address represents all Kubernetes nodes.
  */
 final class Doors implements AutoCloseable {
   /**
-   * Where Traefik's entry point {@code websecure} listens; on K3s that is 443, which takes root.
+   * The port of Traefik's {@code websecure} entry point. K3s uses 443, which would require root.
    */
   static final int WEB_SECURE = 8443;
 
   private static final String ADDRESS = "127.201.0.1";
   private static final String POD = "statefulset.kubernetes.io/pod-name";
 
-  /** The first record of a TLS connection, with its header. */
+  /** The maximum size of the first TLS record, including its header. */
   private static final int LONGEST_GREETING = (1 << 14) + 5;
 
-  /** What comes before the session id: two headers, the version and a random number. */
+  /**
+   * The offset of the session ID in a ClientHello: two headers, the version and the random bytes.
+   */
   private static final int BEFORE_SESSION = 5 + 4 + 2 + 32;
 
   private final EmittedCluster cluster;
@@ -41,15 +43,15 @@ final class Doors implements AutoCloseable {
   private final Map<String, Target> services = new HashMap<>();
   private final List<ServerSocket> doors = new ArrayList<>();
 
-  /** A port of pods, any of which will do. */
+  /** A target port on any of the given pods. */
   private record Target(Collection<BareNode> pods, int port) {}
 
-  /** Finds out where a connection goes, by what a client says first if need be. */
+  /** Chooses the target of a connection, reading the TLS ClientHello if necessary. */
   private interface Way {
     Target of(InputStream greeting) throws IOException;
   }
 
-  /** Opens the doors of a cluster. */
+  /** Opens the external ports of a cluster. */
   Doors(EmittedCluster cluster) throws IOException {
     this.cluster = cluster;
     for (YamlNode set : cluster.objects("StatefulSet")) {
@@ -66,7 +68,7 @@ final class Doors implements AutoCloseable {
           case "NodePort" -> open(port.textAt("nodePort"), greeting -> target);
           case "LoadBalancer" -> open(port.textAt("port"), greeting -> target);
           default -> {
-            // Not for clients outside.
+            // Other Service types are not reachable externally.
           }
         }
       }
@@ -79,7 +81,7 @@ final class Doors implements AutoCloseable {
     }
   }
 
-  /** A Service without a single pod leads to any that is there. */
+  /** Returns the pod that a Service selects by name, or all pods if it has no pod name selector. */
   private Collection<BareNode> selected(YamlNode service) {
     String pod = service.textAt("spec", "selector", POD);
     return pod.isEmpty() ? cluster.pods().values() : List.of(cluster.node(pod));
@@ -95,7 +97,7 @@ final class Doors implements AutoCloseable {
     throw new IOException("no route for " + name);
   }
 
-  /** Returns the name in a client's greeting (RFC 8446, 4.1.2, and RFC 6066, 3). */
+  /** Returns the SNI host name from a ClientHello (RFC 8446 section 4.1.2, RFC 6066 section 3). */
   private static String greetedName(InputStream greeting) throws IOException {
     DataInputStream in = new DataInputStream(greeting);
     in.skipNBytes(BEFORE_SESSION);
@@ -107,12 +109,14 @@ final class Doors implements AutoCloseable {
       in.skipNBytes(in.readUnsignedShort());
       extension = in.readUnsignedShort();
     }
-    // The extension's length, the list's and the kind of name.
+    // Skip the extension length, the list length and the name type.
     in.skipNBytes(5);
     return new String(in.readNBytes(in.readUnsignedShort()), StandardCharsets.US_ASCII);
   }
 
-  /** Returns the names of a client outside: it knows the nodes, and no name of the cluster. */
+  /**
+   * Returns a hosts file for an external client, which maps the given names to the proxy address.
+   */
   List<String> hosts(String... names) {
     return List.of(ADDRESS + " " + String.join(" ", names));
   }
@@ -148,7 +152,7 @@ final class Doors implements AutoCloseable {
       try {
         return new Socket(pod.address(), target.port());
       } catch (IOException e) {
-        // Down, or gone: kube-proxy takes another one, and a client tries again.
+        // The pod is down, so try the next pod, as kube-proxy and a retrying client would.
         refusal = e;
       }
     }
@@ -173,7 +177,7 @@ final class Doors implements AutoCloseable {
           try {
             work.run();
           } catch (IOException e) {
-            // One of the two has closed the connection, or the test the door.
+            // Either peer closed the connection, or the test closed the listening socket.
           }
         },
         "door");

@@ -61,27 +61,27 @@ import java.util.stream.Stream;
 import javax.security.auth.x500.X500Principal;
 
 /**
- * The nodes of a kafka.yaml, run by the files of its bundle and the Secrets that the goal
- * {@code secrets} makes for it. Of the files only addresses, paths and sizes are other ones here.
- * Another kafka.yaml may take its place while they run.
+ * Runs the Kafka nodes of a kafka.yaml from its generated bundle and the Secrets that the {@code
+ * secrets} goal creates. Only addresses, paths and sizes are changed. The kafka.yaml can be
+ * replaced while the nodes run.
  */
 final class EmittedCluster implements AutoCloseable {
-  /** Where pods have ConfigMaps and Secrets. */
+  /** The path prefix under which pods mount ConfigMaps and Secrets. */
   private static final String MOUNTED = "/etc/kafka-";
 
   private static final String DISKS = "/var/lib/kafka/";
 
-  /** How long an update waits here until replicas are in sync. */
+  /** The maximum time that a rolling update waits for replicas to catch up. */
   private static final long MIN_READY_MILLIS = 30_000;
 
   private static final int MAX_RUNS = 10;
 
-  /** The exit codes after which the program that provisions a cluster has nothing left to do. */
+  /** The provisioner exit codes that are not retried. */
   private static final Set<Integer> FINAL = Set.of(0, 2);
 
   private final BareMachine machine;
 
-  /** All that the cluster will ever have. */
+  /** The names of all pods, including pods added by a later scale-up. */
   private final List<String> pods;
 
   private final Map<String, BareNode> nodes = new LinkedHashMap<>();
@@ -90,7 +90,8 @@ final class EmittedCluster implements AutoCloseable {
   private LabClient client;
 
   /**
-   * A pod's own name, by which a controller without an advertised address is known, is its host's.
+   * Whether listeners bind to the pod's host name, which a controller without an advertised
+   * listener then registers.
    */
   private boolean bindsNames;
 
@@ -117,12 +118,12 @@ final class EmittedCluster implements AutoCloseable {
     machine = BareMachine.of(release, names);
   }
 
-  /** Prepares the nodes of a release; none runs yet. */
+  /** Prepares the Kafka nodes for a release without starting them. */
   static EmittedCluster of(String release, String kafkaYaml) throws Exception {
     return of(release, kafkaYaml, List.of());
   }
 
-  /** Prepares the nodes; each is also known by the host name that its disk had before. */
+  /** Prepares the Kafka nodes, each of which also resolves under its disk's previous host name. */
   static EmittedCluster of(String release, String kafkaYaml, List<String> formerHosts)
       throws Exception {
     EmittedCluster made = new EmittedCluster(release, kafkaYaml, formerHosts);
@@ -136,9 +137,9 @@ final class EmittedCluster implements AutoCloseable {
   }
 
   /**
-   * Prepares the nodes of a cluster that will grow.
+   * Prepares a cluster that will be scaled up.
    *
-   * @param largest a kafka.yaml with all nodes that it will have
+   * @param largest a kafka.yaml for the cluster at its final size
    */
   static EmittedCluster growing(String release, String kafkaYaml, String largest) throws Exception {
     EmittedCluster made = new EmittedCluster(release, largest, List.of());
@@ -183,7 +184,7 @@ final class EmittedCluster implements AutoCloseable {
     return bundle;
   }
 
-  /** Returns the objects of the bundle that are of a kind. */
+  /** Returns the bundle's objects of the given kind. */
   List<YamlNode> objects(String kind) {
     return bundle.files().values().stream()
         .map(EmittedCluster::read)
@@ -196,7 +197,7 @@ final class EmittedCluster implements AutoCloseable {
         .orElseThrow();
   }
 
-  /** Commits another kafka.yaml; nodes take its files when they start again. */
+  /** Switches to another kafka.yaml. Kafka nodes pick up the new files when they restart. */
   void change(String kafkaYaml) throws Exception {
     Path committed = machine.directory().resolve("deploy");
     CaseFiles.replace(committed.resolve(bundle.directory()), bundle.files());
@@ -236,7 +237,7 @@ final class EmittedCluster implements AutoCloseable {
             set -> set.scalarsAt("spec", "template", "spec", "containers", "0", "command").stream())
         .map(YamlScalar::text)
         .filter(word -> word.startsWith("KAFKA_OPTS="))
-        // Here a node is ready when its port answers.
+        // Drop the readiness agent: here a node is ready once its port is open.
         .map(word -> word.substring("KAFKA_OPTS=".length())
             .replaceAll("-javaagent:\\S+", "")
             .strip())
@@ -262,7 +263,7 @@ final class EmittedCluster implements AutoCloseable {
     return options;
   }
 
-  /** Returns the directory that stands for the volume of a pod. */
+  /** Returns the directory that represents a pod's volume. */
   Path volume(String pod) throws IOException {
     Path volumes = machine.directory().resolve(pod).resolve("volumes");
     return Files.createDirectories(volumes).resolve("data");
@@ -272,7 +273,7 @@ final class EmittedCluster implements AutoCloseable {
     return machine.directory().resolve("etc/kafka-" + name);
   }
 
-  /** Writes a file of a ConfigMap or Secret; what it says of others is true here. */
+  /** Writes a ConfigMap or Secret file, rewriting mount paths in its text to local paths. */
   private Path write(String name, String text) throws IOException {
     Path file = mounted(name);
     Files.createDirectories(file.getParent());
@@ -280,8 +281,8 @@ final class EmittedCluster implements AutoCloseable {
   }
 
   /**
-   * Makes the Secrets that are missing, as the goal does, and mounts them. Where it asks for those
-   * of the cluster, they are fetched by its command.
+   * Creates missing Secrets like the {@code secrets} goal and mounts them. If the goal needs
+   * existing Secrets from the cluster, they are fetched with the command that it prints.
    */
   private void mountSecrets(Security security) throws Exception {
     Path committed = machine.directory().resolve("ca.crt");
@@ -322,8 +323,8 @@ final class EmittedCluster implements AutoCloseable {
   }
 
   /**
-   * Takes the Secrets from this computer, as a fresh clone has none. {@code kubectl get} still
-   * prints them as the API server has them.
+   * Deletes the local Secret files to simulate a fresh clone. A stub {@code kubectl get} still
+   * returns them in the API server's format.
    */
   void cloneAfresh() throws IOException {
     Files.createDirectory(inCluster());
@@ -369,13 +370,13 @@ final class EmittedCluster implements AutoCloseable {
         : new String(Base64.getDecoder().decode(fetched), StandardCharsets.UTF_8);
   }
 
-  /** Renews the nodes' certificate, which they read when they start again. */
+  /** Renews the Kafka nodes' certificate, which they load on their next restart. */
   void renew() throws Exception {
     Files.delete(secret(cluster.security().orElseThrow().secretName()));
     mountSecrets(cluster.security().orElseThrow());
   }
 
-  /** Gives the nodes a certificate of an authority, and others that they trust. */
+  /** Gives the Kafka nodes a certificate signed by {@code signer} and a list of trusted CAs. */
   void certify(Authority signer, Authority... trusted) throws Exception {
     Identity identity = signer.issue(subject(cluster.name()), cluster.hostNames(), List.of());
     write("k3s-tls/tls.crt", identity.chainPem());
@@ -391,7 +392,10 @@ final class EmittedCluster implements AutoCloseable {
     return text.toString();
   }
 
-  /** Returns who signs: the goal's authority, or cert-manager's. */
+  /**
+   * Returns the cluster's CA, created either by the {@code secrets} goal or in place of
+   * cert-manager.
+   */
   Authority authority() throws IOException, GeneralSecurityException {
     String name = cluster.name() + "-ca";
     if (!Files.exists(secret(name))) {
@@ -407,7 +411,7 @@ final class EmittedCluster implements AutoCloseable {
     return new X500Principal("CN=" + name);
   }
 
-  /** Formats the empty disk of a new pod as the script of the bundle does. */
+  /** Formats a new pod's empty disk by running the bundle's script. */
   void format(String pod) throws Exception {
     BareNode.Ended ended = init(pod).await();
     assertEquals(0, ended.exit(), ended::toString);
@@ -429,7 +433,7 @@ final class EmittedCluster implements AutoCloseable {
         volume(pod).getParent());
   }
 
-  /** Formats the disks of new pods and starts them; they may be ready much later. */
+  /** Formats and starts new pods without waiting for them to become ready. */
   void add(List<String> pods) throws Exception {
     for (String pod : pods) {
       format(pod);
@@ -448,25 +452,25 @@ final class EmittedCluster implements AutoCloseable {
     }
   }
 
-  /** Returns the nodes by their pods. */
+  /** Returns the Kafka nodes by pod name. */
   Map<String, BareNode> pods() {
     return Collections.unmodifiableMap(nodes);
   }
 
-  /** Returns a node by its pod. */
+  /** Returns the Kafka node of a pod. */
   BareNode node(String pod) {
     return nodes.get(pod);
   }
 
-  /** Waits until the port answers that the probes of the bundle ask, its first listener. */
+  /** Waits until a node's first listener, which the bundle's probes check, accepts connections. */
   static void awaitReady(BareNode node) throws IOException, InterruptedException {
     String first = CommaList.split(node.options().get("listeners")).get(0);
     node.awaitPort(ListenerAddress.parse(first).orElseThrow().port());
   }
 
   /**
-   * Replaces every pod as an update does, the last one first. Clients must be able to write while
-   * each is away, and after it.
+   * Performs a rolling update from the last pod to the first. Clients must be able to write while
+   * each pod is down and after it restarts.
    *
    * @return the longest time without an acknowledgement, in ms
    */
@@ -492,8 +496,7 @@ final class EmittedCluster implements AutoCloseable {
   }
 
   /**
-   * Runs the program that provisions the cluster, again if a later run may succeed or it was
-   * killed, and returns what it said at last.
+   * Runs the provisioner, retrying if it fails temporarily or is killed. Returns its last output.
    */
   String provision() {
     String said = "";
@@ -503,7 +506,7 @@ final class EmittedCluster implements AutoCloseable {
               .map(word -> word.text().replace(MOUNTED, mounted("").toString()))
               .toList();
       if (arguments.isEmpty()) {
-        continue; // the exporter
+        continue; // skip the exporter Deployment
       }
       List<String> command =
           machine.command("-Xmx64m", "io.github.kafkak3s.provision.Provision", arguments);
@@ -512,7 +515,7 @@ final class EmittedCluster implements AutoCloseable {
         ended = run(command, log("provision"));
       }
       assertEquals(0, ended.exit(), ended::toString);
-      // Kafka's client logs to the same file.
+      // Strip the Kafka client's log lines, which go to the same file.
       said = ended.output().replaceAll("(?m)^\\[.*\n", "");
     }
     return said;
@@ -528,19 +531,22 @@ final class EmittedCluster implements AutoCloseable {
     }
   }
 
-  /** Kills the program that provisions the cluster, if it runs; {@link #provision} repeats it. */
+  /** Kills the provisioner if it is running; {@link #provision} then retries it. */
   void killProvisioning() {
     Optional.ofNullable(provisioning).ifPresent(Process::destroyForcibly);
   }
 
-  /** Starts a program of other jars in between the nodes; it writes to the end of a file. */
+  /**
+   * Starts a program with its own class path on the cluster network, appending its output to a
+   * file.
+   */
   Process launch(List<Path> jars, String mainClass, List<String> arguments, Path log)
       throws IOException {
     List<String> command = new ArrayList<>(machine.command("-Xmx256m", mainClass, arguments));
     String path = Stream.concat(jars.stream(), Stream.of(Classpath.of(ParentWatch.class)))
         .map(Path::toString)
         .collect(Collectors.joining(File.pathSeparator));
-    // Of two class paths the last one counts.
+    // The last class path option takes precedence.
     command.addAll(command.indexOf(ParentWatch.class.getName()), List.of("-cp", path));
     return machine.launch(command, machine.directory(), Map.of(), log);
   }
@@ -550,17 +556,19 @@ final class EmittedCluster implements AutoCloseable {
     return machine.directory().resolve(name + "-" + logs + ".log");
   }
 
-  /** Returns the {@code client.properties} of a Secret that the goal makes. */
+  /**
+   * Returns the {@code client.properties} file from a Secret created by the {@code secrets} goal.
+   */
   Path client(String secret) throws IOException {
     return client(secret, "client.properties");
   }
 
-  /** Returns a file of options of a client that is in such a Secret. */
+  /** Returns the named client config file from a Secret. */
   Path client(String secret, String file) throws IOException {
     return write("client/" + secret + "/" + file, value(secret, file));
   }
 
-  /** Starts a client that knows no names but these, lines of a hosts file. */
+  /** Starts an external client that resolves only the names in the given hosts file lines. */
   LabClient outside(List<String> names) throws IOException {
     Path hosts = Files.write(machine.directory().resolve("hosts-outside"), names);
     Path log = log("outside");
@@ -568,13 +576,13 @@ final class EmittedCluster implements AutoCloseable {
     return new LabClient(machine.startOutside(hosts, main, List.of("", ""), log), log);
   }
 
-  /** Returns the same with another password. */
+  /** Returns a Secret's client config with the password replaced by a wrong password. */
   Path clientWithWrongPassword(String secret) throws IOException {
     String right = value(secret, "client.properties");
     return write("client/wrong", right.replace(value(secret, "password"), "wrong"));
   }
 
-  /** Returns options of a client that has a token already. */
+  /** Returns a client config that authenticates with the given OAuth token. */
   Path clientWithToken(String secret, String token) throws IOException {
     Path file = Files.writeString(machine.directory().resolve("token-" + token.hashCode()), token);
     Properties options = new Properties();
@@ -588,17 +596,17 @@ final class EmittedCluster implements AutoCloseable {
     return write("client/with-token-" + token.hashCode(), PropertiesText.write(texts));
   }
 
-  /** Returns options of a client without any security, at a port. */
+  /** Returns a plaintext client config for a port of the bootstrap host. */
   Path plainClient(int port) throws IOException {
     return plainClient(cluster.bootstrapHost() + ":" + port);
   }
 
-  /** Returns the same for another address. */
+  /** Returns a plaintext client config for the given {@code host:port}. */
   Path plainClient(String server) throws IOException {
     return write("client/" + server.replace(':', '-'), "bootstrap.servers=" + server);
   }
 
-  /** Returns options of a client that trusts authorities and does not log in. */
+  /** Returns a TLS client config that trusts the given CAs and does not authenticate. */
   Path trusting(int port, Authority... authorities) throws IOException, GeneralSecurityException {
     Map<String, String> options = new LinkedHashMap<>();
     options.put("bootstrap.servers", cluster.bootstrapHost() + ":" + port);
@@ -609,9 +617,9 @@ final class EmittedCluster implements AutoCloseable {
   }
 
   /**
-   * Returns options of a client that trusts the cluster and has a certificate.
+   * Returns a client config that trusts the cluster CA and has a client certificate.
    *
-   * @param isForeign whether another authority of the same name has signed it
+   * @param isForeign whether the certificate is signed by a different CA with the same name
    */
   Path certified(String name, int port, boolean isForeign)
       throws IOException, GeneralSecurityException {
@@ -630,7 +638,7 @@ final class EmittedCluster implements AutoCloseable {
   }
 
   /**
-   * Returns a shell whose {@code kubectl exec} finds the ConfigMap's options of clients and nodes.
+   * Returns a shell whose stub {@code kubectl exec} uses the ConfigMap's client and server configs.
    */
   LabKubectl kubectl() throws IOException {
     LabKubectl kubectl = new LabKubectl(machine);
@@ -646,7 +654,9 @@ final class EmittedCluster implements AutoCloseable {
     return kubectl;
   }
 
-  /** Returns a page of docs as {@code explain} prints it for this cluster and a pod of it. */
+  /**
+   * Returns a documentation page as {@code explain} prints it for this cluster and the given pod.
+   */
   Runbook runbook(String page, String pod) throws IOException {
     ManifestSet set = ManifestSet.of(bundle, "deploy/" + bundle.directory(), new Findings());
     ManifestModel model = ManifestModel.of(set, LintContext.NONE, new OptionCatalogues());
@@ -655,7 +665,7 @@ final class EmittedCluster implements AutoCloseable {
     return Runbook.of(page, RunbookPage.of(name, text, model, Optional.of(pod)));
   }
 
-  /** Starts a client with options from a file; its requests fail after 10 s. */
+  /** Returns a client that uses the given config file. Its requests time out after 10 s. */
   LabClient as(Path file) throws IOException, InterruptedException {
     if (client == null) {
       Path log = log("client");
@@ -675,7 +685,7 @@ final class EmittedCluster implements AutoCloseable {
     return client;
   }
 
-  /** Begins to write and read a topic as a client. */
+  /** Starts producing to and consuming from a topic with the given client config. */
   LiveTraffic write(String topic, Path client) throws IOException, InterruptedException {
     Path log = log("traffic");
     List<String> arguments = List.of(client.toString(), Long.toString(System.currentTimeMillis()));

@@ -52,7 +52,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.Arguments;
 import org.junit.jupiter.params.provider.MethodSource;
 
-/** The files of a bundle, run by Kafka itself, make the cluster that kafka.yaml describes. */
+/** Starts real Kafka from a bundle's files and tests that the cluster matches kafka.yaml. */
 @EnabledOnOs(value = OS.LINUX, disabledReason = "one loopback address per pod")
 @Tag("slow")
 class EmittedFilesBootKafkaTest {
@@ -61,7 +61,7 @@ class EmittedFilesBootKafkaTest {
   private static final String SUFFIX = ".properties";
 
   /**
-   * All that is different on this machine; of options the broker cannot report the emitted value.
+   * The expected local changes. Brokers report local values for these instead of generated values.
    */
   private static final Set<String> DIFFERENT = Set.of(
       "listeners",
@@ -78,7 +78,7 @@ class EmittedFilesBootKafkaTest {
   @TempDir
   Path run;
 
-  /** What a case's kafka.yaml means, by hand. */
+  /** The expected topology for a test case's kafka.yaml. */
   private record Expected(
       int brokers, int voters, int replicationFactor, int minIsr, Set<String> racks) {}
 
@@ -90,7 +90,7 @@ class EmittedFilesBootKafkaTest {
       "dedicated-1-2",
       new Expected(2, 1, 2, 1, Set.of("a", "b")));
 
-  /** The oldest release with nodes of one role each, the others with one node. */
+  /** Tests the oldest release with dedicated roles and the other releases with a single node. */
   static Stream<Arguments> cases() {
     return LabBundles.RELEASES.stream()
         .filter(release -> !release.equals(LabBundles.RELEASE))
@@ -116,7 +116,7 @@ class EmittedFilesBootKafkaTest {
     }
   }
 
-  /** One cluster of three nodes: a drill, what it has become, a lost disk, and its end. */
+  /** Runs a rehearsal, a config check, a disk loss and a shutdown on one three-node cluster. */
   @Test
   void makeAClusterThatLastsThroughUpdatesAndALostDisk() throws Exception {
     Path files = LabBundles.bundle("three-combined");
@@ -172,7 +172,7 @@ class EmittedFilesBootKafkaTest {
     assertEquals(
         Set.of("drill-0", "drill-1", "drill-2"),
         timeline.partitions().stream().map(Partition::partition).collect(Collectors.toSet()));
-    // Each pod was out of sync while it was away.
+    // Each pod dropped out of the ISR while it was down.
     assertTrue(timeline.partitions().stream().anyMatch(each -> each.inSync().size() == 2));
     assertEquals(
         traffic.acknowledged(),
@@ -227,7 +227,7 @@ class EmittedFilesBootKafkaTest {
     }
   }
 
-  /** Kafka's own topics are made by their first use, with the replicas of the files. */
+  /** Asserts that clients work and that the internal topics get the configured replication. */
   private static void assertServes(LabClient client, Expected expected) throws Exception {
     assertEquals(RECORDS, client.produce("orders", RECORDS));
     assertEquals(RECORDS, client.consume("orders", "readers", RECORDS));
@@ -246,7 +246,7 @@ class EmittedFilesBootKafkaTest {
         .collect(Collectors.toCollection(TreeSet::new));
   }
 
-  /** Returns the options of each pod's file as it is emitted, by the pod. */
+  /** Returns the generated server properties by pod name. */
   private static Map<String, Properties> emitted(Path files) throws IOException {
     Map<String, Properties> emitted = new TreeMap<>();
     for (Manifest manifest : Manifest.of(files)) {
@@ -280,7 +280,7 @@ class EmittedFilesBootKafkaTest {
     return voters.replaceAll("[0-9]+@", "");
   }
 
-  /** Every option of the emitted file is in effect, as the file's own value. */
+  /** Asserts that every property in the generated file is in effect with the same value. */
   private static void assertRunsWithItsFile(LocalPod pod, Properties file, LabClient client)
       throws Exception {
     int id = Integer.parseInt(file.getProperty("node.id"));
@@ -297,14 +297,14 @@ class EmittedFilesBootKafkaTest {
     }
     assertFalse(expected.isEmpty());
     assertEquals(expected, actual, pod.name());
-    // The address differs from the emitted wildcard; names, order and ports do not.
+    // Only the bind address differs from the generated wildcard; names, order and ports match.
     assertEquals(
         file.getProperty("listeners"),
         effective.get("listeners").value().replaceAll("127(\\.[0-9]+){3}", ""),
         pod.name());
   }
 
-  /** The nodes as the emitted files advertise them to clients. */
+  /** Returns the broker addresses that the generated files advertise to clients. */
   private static Map<Integer, LabClient.Node> advertised(Map<String, Properties> emitted) {
     Map<Integer, LabClient.Node> nodes = new TreeMap<>();
     for (Properties file : emitted.values()) {

@@ -12,8 +12,8 @@ import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 
 /**
- * Clusters form, and controllers get over lost disks, by the script of their bundle alone. Each
- * case prints how long it took.
+ * Tests that the bundle's format script alone lets clusters form and controllers recover from disk
+ * loss. Each test prints its timings.
  */
 class FormingConsequences {
   private static final List<String> THREE = List.of("kafka-0", "kafka-1", "kafka-2");
@@ -29,7 +29,7 @@ class FormingConsequences {
         """.formatted(release, nodes);
   }
 
-  /** Formats the disks of pods at the same time and starts their nodes. */
+  /** Formats the disks of the given pods in parallel and starts their Kafka nodes. */
   private static void start(EmittedCluster cluster, List<String> pods) throws Exception {
     List<InitContainer> inits = new ArrayList<>();
     for (String pod : pods) {
@@ -60,7 +60,7 @@ class FormingConsequences {
     System.out.printf("  %s: %d s%n", what, (System.nanoTime() - begin) / 1_000_000_000);
   }
 
-  /** Loses the disk of a node that runs, and starts its pod again. */
+  /** Kills a running node, empties its disk and restarts its pod. */
   private static void replace(EmittedCluster cluster, LiveTraffic traffic, String pod, String what)
       throws Exception {
     traffic.nextPause();
@@ -111,7 +111,7 @@ class FormingConsequences {
       replace(cluster, traffic, others.get(0), "a follower");
       replace(cluster, traffic, leader(cluster), "the active controller");
 
-      // Without the records of the third one, nobody knows what was committed.
+      // While the third voter is down, the committed metadata cannot be determined.
       traffic.nextPause();
       String away = others.get(1);
       String lost = others.get(0);
@@ -129,7 +129,7 @@ class FormingConsequences {
     }
   }
 
-  /** No broker runs: controllers of their own know none that could ask for them. */
+  /** Starts no broker, because dedicated controllers cannot rely on a broker to relay the check. */
   @Reproduces(
       value = {},
       from = "4.1")
@@ -150,7 +150,7 @@ class FormingConsequences {
     }
   }
 
-  /** A new disk needs a new record, which this leader does not append by itself. */
+  /** Formatting a new disk waits for a new metadata record, which an idle leader never appends. */
   @Reproduces(
       value = {},
       from = "4.1")
@@ -169,7 +169,7 @@ class FormingConsequences {
     }
   }
 
-  /** Kubernetes starts pods one after the other, and kills some of them at any moment. */
+  /** Simulates pods that start one after another, with an init container killed midway. */
   @Reproduces(
       value = {},
       from = "4.1")
@@ -192,7 +192,7 @@ class FormingConsequences {
     }
   }
 
-  /** Two disks are lost: a person decides. Then all: a new cluster. */
+  /** Losing two disks requires manual approval. Losing all disks creates a new cluster. */
   @Reproduces(
       value = {},
       from = "4.1")
@@ -237,7 +237,9 @@ class FormingConsequences {
     }
   }
 
-  /** It knows its voters by their disks, and the first node lists no other. */
+  /**
+   * A scaled-up quorum identifies voters by directory ID, and the first node lists no other voter.
+   */
   @Reproduces(
       value = {},
       from = "4.1")

@@ -14,7 +14,7 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
 
-/** A cluster of one node gets two more while a client writes and reads. */
+/** Tests scaling a cluster while a client produces and consumes. */
 class GrowthConsequences {
   private static final String KAFKA_YAML = """
       apiVersion: kafka-k3s/v1
@@ -35,7 +35,9 @@ class GrowthConsequences {
         users: {ops: {superUser: true}}
       """;
 
-  /** Returns a kafka.yaml for so many nodes, of which one alone forms a cluster. */
+  /**
+   * Returns a kafka.yaml with the given node count. Only a single node has {@code bootstrap: true}.
+   */
   static String yaml(String release, int nodes) {
     return KAFKA_YAML.formatted(release, nodes == 1, nodes);
   }
@@ -58,7 +60,7 @@ class GrowthConsequences {
     grow(release, SECURED, cluster -> cluster.client("kafka-user-ops"));
   }
 
-  /** Returns a file of options of a client that may do everything. */
+  /** Supplies the config file of a client with full permissions. */
   private interface Options {
     Path of(EmittedCluster cluster) throws IOException;
   }
@@ -104,7 +106,7 @@ class GrowthConsequences {
         }
         assertEquals("2", client.topicOptions(topic).get("min.insync.replicas").value(), topic);
       }
-      // They lead: Kafka gives them the partition back after a restart.
+      // The first replica is the preferred leader, so these counts must be balanced.
       assertTrue(
           Collections.max(firsts.values()) - Collections.min(firsts.values()) <= 2,
           firsts::toString);
@@ -133,9 +135,7 @@ class GrowthConsequences {
     }
   }
 
-  /**
-   * Starts the new pods, and the old ones again once the new ones are ready, as Kubernetes does.
-   */
+  /** Starts the new pods and, once they are ready, restarts the old pods, as Kubernetes does. */
   private static void sync(EmittedCluster cluster, LiveTraffic traffic, int from, int to)
       throws Exception {
     for (int pod = from; pod < to; pod++) {
@@ -153,7 +153,7 @@ class GrowthConsequences {
     }
   }
 
-  /** Ends the traffic, whose records must all be there. */
+  /** Stops the traffic and asserts that no acknowledged record was lost. */
   static Traffic assertNothingLost(LiveTraffic traffic) {
     Traffic seen = traffic.end();
     assertTrue(seen.acknowledged() > 0, seen::toString);
@@ -182,7 +182,7 @@ class GrowthConsequences {
     }
   }
 
-  /** The command is the one that {@code generate} prints, but for the address. */
+  /** Uses the command that {@code generate} prints, with a local address. */
   @Reproduces(
       value = {},
       from = "4.1")
@@ -217,7 +217,7 @@ class GrowthConsequences {
     }
   }
 
-  /** Returns a kafka.yaml whose controllers are no brokers. */
+  /** Returns a kafka.yaml with dedicated controllers and brokers. */
   private static String apart(String release, boolean forms, int controllers, int brokers) {
     return yaml(release, 1)
         .replace("bootstrap: true", "bootstrap: " + forms)
@@ -251,7 +251,7 @@ class GrowthConsequences {
     }
   }
 
-  /** The quorum stays as it is, so every release can do it. */
+  /** The quorum does not change, so this works on every release. */
   @Reproduces({})
   void brokersOfTheirOwnBecomeThree(String release) throws Exception {
     String three = apart(release, false, 1, 3);

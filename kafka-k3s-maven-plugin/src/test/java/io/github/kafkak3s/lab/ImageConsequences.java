@@ -12,11 +12,11 @@ import java.util.Map;
 import java.util.Properties;
 
 /**
- * What the start of image apache/kafka makes of variables and of a mounted file: its entrypoint
- * leaves that to a class of Kafka itself, which is run here in place of the image.
+ * Tests how the apache/kafka image combines environment variables and a mounted config file. The
+ * image's entrypoint delegates this to {@code KafkaDockerWrapper}, which the tests run directly.
  */
 class ImageConsequences {
-  /** What the wrapper wrote for Kafka, and how it ended. */
+  /** The wrapper's exit status and the server properties that it wrote. */
   private record SetUp(BareNode.Ended ended, Properties options) {}
 
   private static SetUp setUp(BareNodes nodes, List<String> mounted, Map<String, String> variables)

@@ -13,8 +13,8 @@ import java.util.concurrent.TimeUnit;
 import java.util.stream.Collectors;
 
 /**
- * The init container of a pod: the script of the bundle that formats its disk, with Kafka's tools
- * and the paths of this machine.
+ * Runs a pod's init container locally: the bundle's format script, with Kafka's real tools and
+ * local paths.
  */
 final class InitContainer {
   private static final long SECONDS = 300;
@@ -24,12 +24,12 @@ final class InitContainer {
   private final Process process;
 
   /**
-   * Starts it.
+   * Starts the script.
    *
-   * @param directory one of its own
-   * @param configMap the ConfigMap of the pod
-   * @param options what stands in the properties file of the pod here
-   * @param disks what {@code /var/lib/kafka} is here
+   * @param directory a working directory for this run only
+   * @param configMap the pod's ConfigMap
+   * @param options the pod's local server properties
+   * @param disks the local directory for {@code /var/lib/kafka}
    */
   InitContainer(
       BareMachine machine,
@@ -56,7 +56,7 @@ final class InitContainer {
                 "/dev/termination-log", directory.resolve("termination-log").toString())
             .replace("/var/lib/kafka", disks.toString()));
     this.process = machine.launch(
-        // A tool ends with its standard input, and in the background a shell gives it none.
+        // Tools exit when stdin closes, and background jobs get no stdin, so pass it as fd 3.
         List.of("sh", "-c", "exec sh \"$0\" 3<&0", script.toString()),
         directory,
         Map.of("POD_NAME", pod, "PATH", "/usr/bin:/bin"),
@@ -73,36 +73,36 @@ final class InitContainer {
     return Files.writeString(directory.resolve(name), text);
   }
 
-  /** Returns what it has said so far, without the log of Kafka's libraries. */
+  /** Returns the script's output so far, without Kafka's log lines. */
   String log() throws IOException {
     return Files.readString(log).replaceAll("(?m)^(\\[|SLF4J).*\n", "");
   }
 
-  /** Returns whether it has not ended. */
+  /** Returns whether the script is still running. */
   boolean runs() {
     return process.isAlive();
   }
 
-  /** Waits until its last words match a pattern. */
+  /** Waits until the last output line matches a pattern. */
   void awaitWords(String pattern) throws IOException, InterruptedException {
     long end = System.nanoTime() + TimeUnit.SECONDS.toNanos(SECONDS);
     while (!log().lines().reduce("", (before, last) -> last).matches(".*" + pattern + ".*")) {
       if (!runs() || System.nanoTime() > end) {
-        throw new IllegalStateException("it never said " + pattern + ", but\n" + log());
+        throw new IllegalStateException("no output matched " + pattern + ":\n" + log());
       }
       Thread.sleep(100);
     }
   }
 
-  /** Waits until it ends. */
+  /** Waits until the script exits. */
   BareNode.Ended await() throws IOException, InterruptedException {
     if (!process.waitFor(SECONDS, TimeUnit.SECONDS)) {
-      throw new IllegalStateException("it still waits:\n" + log());
+      throw new IllegalStateException("the script is still running:\n" + log());
     }
     return new BareNode.Ended(process.exitValue(), log());
   }
 
-  /** Ends all of its processes at once. */
+  /** Kills the script and its child processes. */
   void kill() {
     process.descendants().forEach(ProcessHandle::destroyForcibly);
     process.destroyForcibly();

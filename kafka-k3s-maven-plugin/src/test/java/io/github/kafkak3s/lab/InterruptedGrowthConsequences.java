@@ -10,14 +10,14 @@ import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 
 /**
- * A node is killed at each step in which a cluster of one node becomes one of three, together with
- * the program that provisions it. Clients write all the while.
+ * Kills a Kafka node and the provisioner at each stage of scaling from one node to three, while
+ * clients keep producing.
  */
 class InterruptedGrowthConsequences {
   private static final int OLD_RECORDS = 100_000;
   private static final String COPY_RATE = "leader.replication.throttled.rate";
 
-  /** Longer than a failover takes. */
+  /** An upper bound for a failover, in ms. */
   private static final long MAX_FAILOVER = 20_000;
 
   @Reproduces(
@@ -56,7 +56,7 @@ class InterruptedGrowthConsequences {
       cluster.add(List.of("kafka-1", "kafka-2"));
       kill("before the new controllers vote", victim, cluster, traffic);
 
-      // The third pod is late: of two voters both are needed.
+      // Delay the third pod, so the quorum has two voters and needs both.
       BareNode late =
           cluster.node(victim.equals("kafka-2") ? "kafka-1" : "kafka-2").kill();
       CompletableFuture<String> program = CompletableFuture.supplyAsync(cluster::provision);
@@ -80,7 +80,7 @@ class InterruptedGrowthConsequences {
       }
       assertTrue(
           client.partitions("old").stream().anyMatch(old -> old.inSync().size() < 3),
-          "the replicas were there too soon");
+          "the replicas caught up too early");
 
       client.alterBroker(0, COPY_RATE, "100000000");
       program.join();
@@ -96,7 +96,7 @@ class InterruptedGrowthConsequences {
     }
   }
 
-  /** Kills a node and the program, starts both again, and prints what clients notice. */
+  /** Kills a node and the provisioner, restarts both, and prints the impact on writes. */
   private static void kill(String when, String pod, EmittedCluster cluster, LiveTraffic traffic)
       throws Exception {
     traffic.awaitWrites();

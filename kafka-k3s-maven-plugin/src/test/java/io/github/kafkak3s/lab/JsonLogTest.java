@@ -25,7 +25,10 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
-/** Each release logs JSON with its own libraries, on a listener with a certificate of its own. */
+/**
+ * Tests that each release logs JSON using only its own libraries. The bundle also has a listener
+ * with a custom certificate.
+ */
 @Tag("slow")
 class JsonLogTest {
   @TempDir

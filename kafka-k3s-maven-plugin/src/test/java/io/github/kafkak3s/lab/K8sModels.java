@@ -15,12 +15,12 @@ import org.yaml.snakeyaml.Yaml;
 import org.yaml.snakeyaml.constructor.SafeConstructor;
 
 /**
- * Strict validation of Kubernetes objects by the models that Kubernetes' Java client generates from
- * the API's own OpenAPI document: unknown and missing fields at any depth, and values of another
- * type than the API's. They live in a class loader of their own.
+ * Strictly validates Kubernetes objects against the Kubernetes Java client's models, which are
+ * generated from the OpenAPI spec. It detects unknown fields, missing fields and wrong types at any
+ * depth. The models are loaded in a separate class loader.
  */
 final class K8sModels implements AutoCloseable {
-  /** The oldest supported Kubernetes release; later ones keep every field of a stable API. */
+  /** The oldest supported Kubernetes release. Later releases keep every field of a stable API. */
   private static final String RELEASE = "1.30";
 
   private static final String MODELS = "io.kubernetes.client.openapi.models.V1";
@@ -56,7 +56,7 @@ final class K8sModels implements AutoCloseable {
         .getMethod("fromJson", loader.loadClass("com.google.gson.JsonElement"), Class.class);
   }
 
-  /** Loads the models. */
+  /** Loads the model classes in a new class loader. */
   static K8sModels load() throws IOException {
     Classpath classpath = Classpath.of("kubernetes-" + RELEASE);
     URLClassLoader loader = new URLClassLoader(
@@ -70,8 +70,8 @@ final class K8sModels implements AutoCloseable {
   }
 
   /**
-   * Returns what is wrong with a document; nothing where the API server's strict decoding would
-   * take it.
+   * Returns a document's validation errors; empty if the API server's strict decoding would accept
+   * it.
    */
   List<String> problems(String yamlDocument) {
     List<String> problems = new ArrayList<>();
@@ -107,8 +107,8 @@ final class K8sModels implements AutoCloseable {
   }
 
   /**
-   * What a model reads as another value than was written has the wrong type, {@code 1} for
-   * {@code "1"}, or form.
+   * Reports values that change in a round trip through the model. Such a value has the wrong type
+   * ({@code 1} instead of {@code "1"}) or is not in canonical form.
    */
   private static void compare(String path, Object written, Object read, List<String> problems)
       throws ReflectiveOperationException {
@@ -119,7 +119,7 @@ final class K8sModels implements AutoCloseable {
       problems.add(path + ": " + written + " is read as " + read);
       return;
     }
-    // The models add empty maps and lists of their own; only what was written counts.
+    // The models add empty maps and lists, so compare only the fields in the document.
     Map<String, Object> fields = members(written);
     Map<String, Object> others = members(read);
     for (Map.Entry<String, Object> field : fields.entrySet()) {
@@ -131,7 +131,7 @@ final class K8sModels implements AutoCloseable {
     return element.getClass().getSimpleName().equals("JsonPrimitive");
   }
 
-  /** Returns the fields of an object or the items of an array by their path step. */
+  /** Returns an object's fields or an array's items, keyed by path segment. */
   private static Map<String, Object> members(Object element) throws ReflectiveOperationException {
     Map<String, Object> members = new LinkedHashMap<>();
     switch (element.getClass().getSimpleName()) {

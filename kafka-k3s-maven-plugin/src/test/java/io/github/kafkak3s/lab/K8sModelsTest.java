@@ -15,7 +15,9 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.MethodSource;
 
-/** Kubernetes' own models take every document of a bundle, and would not take a wrong one. */
+/**
+ * Tests that the Kubernetes models accept every generated manifest and reject invalid manifests.
+ */
 @Tag("slow")
 class K8sModelsTest {
   private static K8sModels models;
@@ -40,7 +42,7 @@ class K8sModelsTest {
     List<Manifest> manifests = Manifest.of(bundle);
     assertFalse(manifests.isEmpty(), "a bundle has objects");
     for (Manifest manifest : manifests) {
-      // Custom resources have a schema of their own, which SchemaTest knows.
+      // SchemaTest validates custom resources against their own schemas.
       if (manifest
           .root()
           .textAt("apiVersion")
@@ -51,7 +53,7 @@ class K8sModelsTest {
     }
   }
 
-  /** Each line breaks one text of the bundle and names a word of the complaint. */
+  /** Each row replaces valid text with invalid text and gives a word expected in the error. */
   @ParameterizedTest(name = "{1} instead of {0}")
   @CsvSource(
       delimiter = '|',

@@ -16,16 +16,16 @@ import org.yaml.snakeyaml.LoaderOptions;
 import org.yaml.snakeyaml.Yaml;
 import org.yaml.snakeyaml.constructor.SafeConstructor;
 
-/** The real {@code kubectl kustomize}. */
+/** Runs the real {@code kubectl kustomize}. */
 public final class Kustomize {
-  /** What one run said. */
+  /** The exit code, stdout and stderr of a run. */
   public record Output(int exit, String out, String err) {}
 
   private static final long SECONDS = 60;
 
   private Kustomize() {}
 
-  /** Tells whether {@code kubectl} is on the search path. */
+  /** Returns whether {@code kubectl} is on the {@code PATH}. */
   public static boolean isAvailable() {
     return Stream.of(System.getenv().getOrDefault("PATH", "").split(java.io.File.pathSeparator))
         .anyMatch(directory -> Files.isExecutable(Path.of(directory, "kubectl")));
@@ -57,10 +57,7 @@ public final class Kustomize {
     }
   }
 
-  /**
-   * Asserts that a bundle builds without a word on standard error to exactly the objects of its
-   * files.
-   */
+  /** Asserts that a bundle builds with no warnings and yields exactly the objects in its files. */
   static void assertBuildsItsFiles(Path bundle) throws IOException, InterruptedException {
     Output output = build(bundle);
     assertEquals("", output.err());
@@ -72,7 +69,7 @@ public final class Kustomize {
     assertEquals(objects(texts), objects(List.of(output.out())));
   }
 
-  /** Returns every object by kind and name, typed as YAML types it. */
+  /** Parses YAML documents into a map keyed by kind and name, preserving scalar types. */
   private static Map<String, Object> objects(List<String> texts) {
     Map<String, Object> objects = new TreeMap<>();
     for (String text : texts) {

@@ -40,21 +40,21 @@ import org.junit.jupiter.api.TestFactory;
 import org.junit.jupiter.api.io.TempDir;
 
 /**
- * The lint judges what {@code kubectl kustomize} makes of a kustomization: the same objects with
- * the same values. Where it cannot, it says so; where Kustomize fails, it says why.
+ * Tests that {@code lint} builds the same objects from a kustomization as {@code kubectl
+ * kustomize}. Otherwise it must report an unsupported feature, or the reason that Kustomize fails.
  */
 class KustomizeFollowedTest {
-  /** Directories with more kustomizations, separated by commas. */
+  /** A comma-separated list of extra directories with kustomizations to compare. */
   private static final String MORE = System.getProperty("kafka-k3s.kustomizations", "");
 
   private static final String MARK = "# here";
 
   private enum Outcome {
-    /** Both build the same objects. */
+    /** The linter and Kustomize build the same objects. */
     SAME,
-    /** The lint names something that it does not follow. */
+    /** The linter reports a Kustomize feature that it does not support. */
     GAP,
-    /** Both reject the kustomization. */
+    /** The linter and Kustomize both reject the kustomization. */
     REJECTED
   }
 
@@ -63,7 +63,7 @@ class KustomizeFollowedTest {
     assumeTrue(Kustomize.isAvailable(), "kubectl is not installed");
   }
 
-  /** Each directory below {@code kustomize}, and each overlay in it. */
+  /** Compares each directory under {@code kustomize}, including its overlays. */
   @TestFactory
   Stream<DynamicTest> directories() throws IOException {
     return CaseFiles.cases("kustomize").stream()
@@ -75,9 +75,9 @@ class KustomizeFollowedTest {
   }
 
   /**
-   * {@code kustomize/overlays.txt} holds overlays of the base at its start. Each begins with
-   * {@code == <outcome>: <name>} and its kustomization; {@code @ <file>} begins another file. The
-   * line at which the lint rejects one ends with {@code # here}.
+   * Compares the overlays in {@code kustomize/overlays.txt}, which starts with their base. Each
+   * overlay starts with {@code == <outcome>: <name>} and its kustomization; {@code @ <file>} starts
+   * another file. A line that the linter must reject ends with {@code # here}.
    */
   @TestFactory
   Stream<DynamicTest> overlays(@TempDir Path root) throws IOException {
@@ -108,7 +108,7 @@ class KustomizeFollowedTest {
     assertEquals(Outcome.REJECTED, compare(directory, List.of("k/kustomization.yaml:2")));
   }
 
-  /** Every kustomization below some other directories; prints how many end how. */
+  /** Compares every kustomization in the extra directories and prints a count for each outcome. */
   @TestFactory
   Stream<DynamicTest> more() throws IOException {
     List<DynamicTest> tests = new ArrayList<>();
@@ -158,7 +158,8 @@ class KustomizeFollowedTest {
         .read(unreadable);
     Kustomized built = set.kustomized();
     List<String> reasons = reasons(set, unreadable);
-    // Kustomize would fetch what is remote, and Argo CD and Flux never build a component alone.
+    // Skip remote resources, which Kustomize would fetch, and components, which Argo CD and Flux
+    // never build alone.
     boolean isComponent = set.kustomizations().stream()
         .anyMatch(
             each -> each.is("Component") && FileNames.directory(each.file()).equals(name));
@@ -194,7 +195,7 @@ class KustomizeFollowedTest {
     return Outcome.SAME;
   }
 
-  /** Returns why the lint says that Kustomize fails (KK9005, KK1005, KK1008, KK1013). */
+  /** Returns the linter's reasons why Kustomize would fail (KK9005, KK1005, KK1008, KK1013). */
   private static List<String> reasons(ManifestSet set, Findings unreadable) {
     List<String> reasons = new ArrayList<>();
     set.kustomized().faults().stream()
@@ -225,7 +226,7 @@ class KustomizeFollowedTest {
     objects.put(object.id(), meant(YamlTrees.of(object.node())));
   }
 
-  /** Leaves out what means nothing to the API server: null, and empty labels and annotations. */
+  /** Removes nulls and empty labels and annotations, which the API server ignores. */
   private static Object meant(Object tree) {
     if (tree instanceof List<?> list) {
       return list.stream().map(KustomizeFollowedTest::meant).toList();

@@ -11,7 +11,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
-/** {@code kubectl kustomize} makes of a bundle what its files say. */
+/** Tests that {@code kubectl kustomize} outputs exactly the objects in a bundle's files. */
 class KustomizeTest {
   @BeforeEach
   void needsKubectl() {

@@ -23,19 +23,19 @@ import java.util.Optional;
 import java.util.stream.Stream;
 
 /**
- * The bundles that the lab works on: what the compiler makes of
- * {@code src/test/resources/lab/cases/<case>.yaml}, and for documents every golden bundle and the
- * example's as well.
+ * Provides the bundles for lab tests, compiled from {@code
+ * src/test/resources/lab/cases/<case>.yaml}. Manifest validation tests also get the golden bundles
+ * and the example project's bundle.
  */
 public final class LabBundles {
-  /** The release of the cases as they are written. */
+  /** The Kafka release that the case files specify. */
   public static final String RELEASE = "4.3.1";
 
-  /** Every case that is booted, by name. */
+  /** The names of the standard test cases. */
   static final List<String> ALL =
       List.of("one-combined", "three-combined", "dedicated-3-3", "jbod");
 
-  /** Every release that the lab has the jars of, {@code src/lab}. */
+  /** The Kafka releases whose jars are resolved by {@code src/lab}. */
   public static final List<String> RELEASES = KafkaReleases.all().stream()
       .map(KafkaRelease::version)
       .filter(version -> Classpath.exists("kafka-" + version))
@@ -48,7 +48,7 @@ public final class LabBundles {
     return bundle(caseName, RELEASE);
   }
 
-  /** Returns the bundle directory of a case for another release. */
+  /** Returns the bundle directory of a case, compiled for the given release. */
   public static Path bundle(String caseName, String release) throws IOException {
     Path base = CaseFiles.own("lab-bundles").resolve(caseName + "-" + release);
     return compile(base, Map.of("kafka.yaml", kafkaYaml(caseName, release)));
@@ -67,8 +67,8 @@ public final class LabBundles {
   }
 
   /**
-   * Returns the bundle directories of every case, of every golden bundle, of the example, and of
-   * the page about programs beside Kafka.
+   * Returns the bundle directories of all cases, the golden bundles, the example project and the
+   * ecosystem tools documentation.
    */
   static Stream<Path> everyBundle() throws IOException {
     List<Path> directories = new ArrayList<>();
@@ -86,7 +86,7 @@ public final class LabBundles {
     return directories.stream();
   }
 
-  /** Returns the bundle directory of the page about programs beside Kafka. */
+  /** Returns the bundle directory compiled from the ecosystem tools documentation. */
   static Path companions() throws IOException {
     return compile(CaseFiles.own("lab-bundles").resolve("companions"), PageFiles.ofCompanions());
   }

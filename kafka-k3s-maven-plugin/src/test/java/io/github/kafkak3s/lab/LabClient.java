@@ -19,28 +19,27 @@ import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.TimeUnit;
 
 /**
- * A client inside the cluster: {@link LabClientMain} in a child process with the jars of the
- * release and the host names of the cluster, which a JVM reads once and for all. Requests and
- * answers are lines of fields parted by tabs; an answer ends with a line {@code .} or starts with
- * {@code !}. A failed request throws what the client said.
+ * An in-cluster test client. It runs {@link LabClientMain} in a child JVM, because the client needs
+ * the release's jars and a hosts file that is fixed at JVM startup.
+ *
+ * <p>Requests and responses are lines of tab-separated fields. A response ends with a {@code .}
+ * line, or starts with {@code !} on failure. A failed request throws an exception with the client's
+ * error.
  */
 final class LabClient implements AutoCloseable {
-  /**
-   * An effective value and where Kafka says that it comes from, {@code STATIC_BROKER_CONFIG} for
-   * the file.
-   */
+  /** An effective config value and its source, such as {@code STATIC_BROKER_CONFIG}. */
   record Option(String value, String source) {}
 
-  /** A broker as clients see it; {@code rack} is empty where there is none. */
+  /** A broker as seen by clients; {@code rack} is empty if unset. */
   record Node(int id, String host, int port, String rack) {}
 
-  /** The metadata quorum. */
+  /** The leader, voters and observers of the metadata quorum. */
   record Quorum(int leader, Set<Integer> voters, Set<Integer> observers) {}
 
-  /** A topic as it was created. */
+  /** The partition count and replication factor of a topic. */
   record Topic(int partitions, int replicationFactor) {}
 
-  /** Who has a partition, in order; {@code leader} is -1 where there is none. */
+  /** A partition's leader (-1 if it has none), replicas and in-sync replicas, in order. */
   record Partition(int leader, Set<Integer> replicas, Set<Integer> inSync) {}
 
   private static final long ANSWER_SECONDS = 180;
@@ -51,10 +50,10 @@ final class LabClient implements AutoCloseable {
   private final BlockingQueue<String> lines = new LinkedBlockingQueue<>();
 
   /**
-   * Makes one of a process that has been started.
+   * Attaches to a running client process.
    *
-   * @param process one that runs {@link LabClientMain}
-   * @param log where what it logs goes
+   * @param process a process that runs {@link LabClientMain}
+   * @param log the process's log file
    */
   LabClient(Process process, Path log) {
     this.process = process;
@@ -66,7 +65,7 @@ final class LabClient implements AutoCloseable {
   }
 
   /**
-   * Waits until the quorum has a leader, every voter keeps up with it and this many brokers are
+   * Waits until the quorum has a leader, all voters have caught up and enough brokers are
    * registered.
    */
   Quorum awaitQuorum(int voters, int brokers) throws IOException, InterruptedException {
@@ -77,13 +76,16 @@ final class LabClient implements AutoCloseable {
         numbers(answer.get(0)[2]));
   }
 
-  /** Creates a topic and leaves partitions and replication factor to the cluster. */
+  /** Creates a topic with the cluster's default partition count and replication factor. */
   Topic createTopic(String name) throws IOException, InterruptedException {
     String[] answer = ask("create", name).get(0);
     return new Topic(Integer.parseInt(answer[0]), Integer.parseInt(answer[1]));
   }
 
-  /** Creates a topic with partitions, replication factor and options {@code key=value}. */
+  /**
+   * Creates a topic with the given partition count, replication factor and {@code key=value}
+   * configs.
+   */
   Topic createTopic(String name, int partitions, int replicationFactor, String... options)
       throws IOException, InterruptedException {
     List<String> request = new ArrayList<>(List.of(
@@ -102,7 +104,7 @@ final class LabClient implements AutoCloseable {
     return partitions;
   }
 
-  /** Sets options {@code key=value} of every client that is made from now on. */
+  /** Sets {@code key=value} configs for all subsequent requests. */
   void with(String... options) throws IOException, InterruptedException {
     String[] request = new String[options.length + 1];
     request[0] = "with";
@@ -110,17 +112,17 @@ final class LabClient implements AutoCloseable {
     ask(request);
   }
 
-  /** Takes the options of every client that is made from now on from a file, servers included. */
+  /** Loads the client config for subsequent requests, including bootstrap servers, from a file. */
   void as(Path file) throws IOException, InterruptedException {
     ask("as", file.toString());
   }
 
-  /** Sets how long the client waits for what it is asked for, 120 s at first. */
+  /** Sets the timeout for requests that wait for a condition. The default is 120 s. */
   void patience(int seconds) throws IOException, InterruptedException {
     ask("patience", Integer.toString(seconds));
   }
 
-  /** Returns what the client says of a request that has to fail: class and message. */
+  /** Sends a request that must fail, and returns the exception's class and message. */
   String refusal(String... request) throws IOException, InterruptedException {
     requests.write(String.join("\t", request) + "\n");
     requests.flush();
@@ -137,28 +139,28 @@ final class LabClient implements AutoCloseable {
     return Integer.parseInt(ask("produce", topic, Integer.toString(records)).get(0)[0]);
   }
 
-  /** Sets an option of one broker. */
+  /** Sets a dynamic config on one broker. */
   void alterBroker(int id, String option, String value) throws IOException, InterruptedException {
     ask("alter-broker", Integer.toString(id), option, value);
   }
 
-  /** Sets an option of all brokers, also of those that are down. */
+  /** Sets a cluster-wide broker config, which also applies to brokers that are down. */
   void alterBrokers(String option, String value) throws IOException, InterruptedException {
     ask("alter-broker", "", option, value);
   }
 
-  /** Sets an option of a topic. */
+  /** Sets a topic config. */
   void alterTopic(String name, String option, String value)
       throws IOException, InterruptedException {
     ask("alter-topic", name, option, value);
   }
 
-  /** Sends one record of so many bytes. */
+  /** Produces one record of the given size. */
   void produceLarge(String topic, int bytes) throws IOException, InterruptedException {
     ask("produce-large", topic, Integer.toString(bytes));
   }
 
-  /** Gives a topic to one principal, {@code User:alice}, by an ACL. */
+  /** Creates an ACL that restricts a topic to one principal, such as {@code User:alice}. */
   void restrict(String topic, String principal) throws IOException, InterruptedException {
     ask("restrict", topic, principal);
   }
@@ -169,31 +171,34 @@ final class LabClient implements AutoCloseable {
   }
 
   /**
-   * Reads a topic from its start as a group until this many records came, commits, and returns the
-   * distinct ones.
+   * Consumes the given number of records from the start of a topic in a group, and commits the
+   * offsets. Returns the number of distinct records.
    */
   int consume(String topic, String group, int records) throws IOException, InterruptedException {
     return Integer.parseInt(
         ask("consume", topic, group, Integer.toString(records)).get(0)[0]);
   }
 
-  /** Returns replication factor and partitions of a topic as it is. */
+  /** Returns a topic's current partition count and replication factor. */
   Topic describeTopic(String name) throws IOException, InterruptedException {
     String[] answer = ask("topic", name).get(0);
     return new Topic(Integer.parseInt(answer[0]), Integer.parseInt(answer[1]));
   }
 
-  /** Returns the effective options of a broker. */
+  /** Returns the effective config of a broker. */
   Map<String, Option> brokerOptions(int id) throws IOException, InterruptedException {
     return options("broker", Integer.toString(id));
   }
 
-  /** Returns the effective options of a controller that is no broker, asked of the controllers. */
+  /**
+   * Returns the effective config of a dedicated controller, queried through the controller
+   * listener.
+   */
   Map<String, Option> controllerOptions(int id) throws IOException, InterruptedException {
     return options("controller", Integer.toString(id));
   }
 
-  /** Returns the effective options of a topic. */
+  /** Returns the effective config of a topic. */
   Map<String, Option> topicOptions(String name) throws IOException, InterruptedException {
     return options("topic-options", name);
   }

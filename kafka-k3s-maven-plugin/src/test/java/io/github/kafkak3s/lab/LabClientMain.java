@@ -54,8 +54,8 @@ import org.apache.kafka.common.serialization.StringDeserializer;
 import org.apache.kafka.common.serialization.StringSerializer;
 
 /**
- * The child process of {@link LabClient}; ends with its standard input. Compiled once, run with
- * each release's jars.
+ * The child process behind {@link LabClient}. It is compiled once, runs with each release's jars,
+ * and exits when its standard input closes.
  */
 public final class LabClientMain {
   private final String bootstrap;
@@ -71,12 +71,12 @@ public final class LabClientMain {
   }
 
   /**
-   * Answers requests on standard input until it ends; arguments: bootstrap servers, bootstrap
-   * controllers.
+   * Handles requests from standard input until it closes. The arguments are the bootstrap servers
+   * and the bootstrap controllers.
    */
   public static void main(String[] args) throws Exception {
     PrintStream answers = System.out;
-    // Whatever logs to standard output must not get between the answers.
+    // Keep library logging out of the responses on standard output.
     System.setOut(System.err);
     LabClientMain client = new LabClientMain(args[0], args[1], answers);
     BufferedReader in =
@@ -93,7 +93,9 @@ public final class LabClientMain {
     }
   }
 
-  /** A producer that has already had the broker's answer wraps it in another exception. */
+  /**
+   * Describes an exception with all its causes, because the producer may wrap the broker's error.
+   */
   private static String withCauses(Throwable e) {
     return Stream.iterate(e, Objects::nonNull, Throwable::getCause)
         .map(Throwable::toString)
@@ -134,8 +136,8 @@ public final class LabClientMain {
       while (true) {
         QuorumInfo quorum = settled(() -> admin.describeMetadataQuorum().quorumInfo());
         Collection<Node> nodes = admin.describeCluster().nodes().get();
-        // A voter that has never fetched from the leader stands at -1; one that keeps up is a few
-        // records behind.
+        // The log end offset is -1 for a voter that has never fetched. An active voter may lag by a
+        // few records.
         boolean together = quorum.leaderId() >= 0
             && quorum.voters().size() == voters
             && quorum.voters().stream().allMatch(voter -> voter.logEndOffset() > 0);
@@ -205,7 +207,7 @@ public final class LabClientMain {
     }
   }
 
-  /** Takes all options from a file, the servers as well. */
+  /** Replaces the client config, including the bootstrap servers, with the contents of a file. */
   private void as(Path file) throws IOException {
     Properties options = new Properties();
     try (Reader reader = Files.newBufferedReader(file)) {
@@ -219,7 +221,7 @@ public final class LabClientMain {
     options.stringPropertyNames().forEach(name -> more.put(name, options.getProperty(name)));
   }
 
-  /** Asks for a topic once, without waiting until it is there. */
+  /** Describes a topic once, without retrying if it does not exist. */
   private void reach(String name) throws Exception {
     try (Admin admin = admin("bootstrap.servers")) {
       admin.describeTopics(List.of(name)).allTopicNames().get();
@@ -256,7 +258,10 @@ public final class LabClientMain {
     }
   }
 
-  /** Its value is the number 0, so that readers of numbers take it. */
+  /**
+   * Produces a record with a large header. The value is a zero long, so numeric consumers can read
+   * it.
+   */
   private void produceLarge(String topic, int bytes) throws Exception {
     try (KafkaProducer<String, String> producer = producer(Map.of())) {
       ProducerRecord<String, String> large = new ProducerRecord<>(topic, "\0".repeat(Long.BYTES));
@@ -266,7 +271,7 @@ public final class LabClientMain {
     }
   }
 
-  /** Gives a topic to one principal. */
+  /** Creates an ACL that allows only the given principal to write to a topic. */
   private void restrict(String topic, String principal) throws Exception {
     AclBinding binding = new AclBinding(
         new ResourcePattern(ResourceType.TOPIC, topic, PatternType.LITERAL),
@@ -330,7 +335,7 @@ public final class LabClientMain {
     }
   }
 
-  /** Asks until the broker that happens to answer knows of a new topic, too. */
+  /** Retries a request on retriable errors, for example until a new topic reaches every broker. */
   private <T> T settled(Supplier<KafkaFuture<T>> request) throws Exception {
     long end = System.nanoTime() + patience.toNanos();
     while (true) {

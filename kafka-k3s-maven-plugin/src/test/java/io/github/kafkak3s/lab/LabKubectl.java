@@ -15,9 +15,9 @@ import java.util.concurrent.TimeUnit;
 import java.util.stream.Collectors;
 
 /**
- * A shell whose {@code kubectl exec} runs Kafka's tools of a release beside the nodes of the lab:
- * what a pod has in {@code /opt/kafka/bin}, {@code /etc/kafka-k3s} and {@code /tmp} is in a
- * directory. It knows no other verb.
+ * A shell with a stub {@code kubectl} whose {@code exec} runs Kafka's tools locally against the
+ * test nodes. A local directory replaces the pod's {@code /opt/kafka/bin}, {@code /etc/kafka-k3s}
+ * and {@code /tmp}. No other kubectl command is supported.
  */
 final class LabKubectl {
   private static final Map<String, String> TOOLS = Map.of(
@@ -51,7 +51,9 @@ final class LabKubectl {
   private final Path pod;
   private int calls;
 
-  /** Writes the tools of the release that a machine has. */
+  /**
+   * Writes the stub {@code kubectl} and wrapper scripts for the tools of the environment's release.
+   */
   LabKubectl(BareMachine machine) throws IOException {
     this.machine = machine;
     this.pod = Files.createTempDirectory(machine.directory(), "pod-");
@@ -62,7 +64,7 @@ final class LabKubectl {
     for (Map.Entry<String, String> tool : TOOLS.entrySet()) {
       List<String> command =
           new ArrayList<>(machine.command("-Xmx128m", tool.getValue(), List.of()));
-      // A tool may read a file as its standard input, whose end would end it.
+      // A tool may read a file from stdin, and ParentWatch would halt it at the end of that file.
       command.remove(ParentWatch.class.getName());
       String words = command.stream()
           .map(word -> "'" + word.replace("'", "'\\''") + "'")
@@ -71,12 +73,12 @@ final class LabKubectl {
     }
   }
 
-  /** Ends a case quietly on a release whose tools are in no Maven artifact. */
+  /** Skips the test if the release's tools are not published as a Maven artifact. */
   static void assumeTools(String release) throws IOException {
     assumeTrue(hasTools(release), release);
   }
 
-  /** Returns whether the tools of a release are in a Maven artifact. */
+  /** Returns whether the release's tools are published as a Maven artifact. */
   static boolean hasTools(String release) throws IOException {
     return Classpath.of("kafka-" + release).jars().stream()
         .anyMatch(jar -> jar.endsWith("kafka-tools-" + release + ".jar"));
@@ -89,12 +91,12 @@ final class LabKubectl {
     }
   }
 
-  /** Mounts a properties file, {@code kafka-2}, as the ConfigMap of a bundle has it. */
+  /** Writes a properties file, such as {@code kafka-2}, to the simulated ConfigMap mount. */
   void mount(String name, BareOptions options) throws IOException {
     Files.write(pod.resolve("config").resolve(name + ".properties"), options.lines());
   }
 
-  /** Runs commands as they stand in a runbook; returns what they print, and fails where they do. */
+  /** Runs runbook commands verbatim and returns their output. Fails the test if a command fails. */
   String run(String commands) throws IOException, InterruptedException {
     BareNode.Ended ended = tryRun(commands);
     if (ended.exit() != 0) {
@@ -103,7 +105,7 @@ final class LabKubectl {
     return ended.output();
   }
 
-  /** Runs commands, whatever comes of them. */
+  /** Runs commands and returns the result, even if they fail. */
   BareNode.Ended tryRun(String commands) throws IOException, InterruptedException {
     calls++;
     Path output = pod.resolve("call-" + calls + ".log");

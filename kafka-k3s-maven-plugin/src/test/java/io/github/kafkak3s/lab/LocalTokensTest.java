@@ -17,7 +17,9 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** The brokers of {@code start} accept tokens without the provider that kafka.yaml names. */
+/**
+ * Tests that the {@code start} goal's brokers accept OAuth tokens without the configured provider.
+ */
 @Tag("slow")
 class LocalTokensTest {
   @TempDir

@@ -8,9 +8,8 @@ import java.nio.file.Path;
 import java.util.List;
 
 /**
- * A pod loses its disk while a client writes, and gets a new one by every command of the runbook,
- * as {@code explain} prints it for the cluster. What Kubernetes does at its own commands is done
- * here.
+ * Tests the disk replacement runbook, as printed by {@code explain}, while a client produces. The
+ * test simulates the steps that Kubernetes would perform.
  */
 class LostDiskConsequences {
   private static final String POD = "orders-1";
@@ -76,7 +75,7 @@ class LostDiskConsequences {
         (System.nanoTime() - begin) / 1_000_000_000,
         traffic.nextPause());
 
-    // A converted quorum knows its voters by their disks.
+    // Convert to a dynamic quorum, which identifies voters by directory ID.
     kubectl.run(cluster
         .runbook("docs/running.md", POD)
         .block("upgrade --metadata", "--metadata 4.3", "--feature kraft.version=1"));

@@ -13,8 +13,9 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /**
- * Two of three controllers lose their disks. The third one brings a static quorum back, which is
- * why new clusters have one; a dynamic quorum needs the ids of the lost disks.
+ * Tests recovery after two of three controllers lose their disks. The surviving controller can
+ * restore a static quorum, which is why new clusters use one. A dynamic quorum needs the directory
+ * IDs of the lost disks.
  */
 class LostMajorityConsequences {
   private static final int RECORDS = 1000;
@@ -43,11 +44,11 @@ class LostMajorityConsequences {
     assertEquals(RECORDS, client.consume("old", "readers", RECORDS));
   }
 
-  /** Before 4.1 {@code reformat} names one after the other. */
+  /** Before Kafka 4.1, the pods are listed in {@code reformat} one at a time. */
   @Reproduces({})
   void aStaticQuorumIsBackWithTheFirstNewDisk(String release) throws Exception {
     if (Reproduces.Releases.compare(release, "4.1") >= 0) {
-      return; // FormingConsequences
+      return; // covered by FormingConsequences
     }
     String forming = GrowthConsequences.yaml(release, 3).replace("false", "true");
     try (EmittedCluster cluster = EmittedCluster.of(release, forming)) {
@@ -63,7 +64,9 @@ class LostMajorityConsequences {
     }
   }
 
-  /** Before 4.2 the second disk takes the commands of the page. */
+  /**
+   * Starts at Kafka 4.2, because earlier releases need extra runbook commands for the second disk.
+   */
   @Reproduces(
       value = {},
       from = "4.2")

@@ -13,17 +13,14 @@ import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
 /**
- * One document of a bundle.
+ * One YAML document from a bundle.
  *
- * @param path the file that it stands in
- * @param text its text
- * @param root its content
+ * @param path the file that contains the document
+ * @param text the source text
+ * @param root the parsed content
  */
 public record Manifest(Path path, String text, YamlNode root) {
-  /**
-   * Reads every document of a bundle directory's {@code *.yaml} but the kustomization, sorted by
-   * file.
-   */
+  /** Reads all documents in a bundle directory except the kustomization, sorted by file name. */
   public static List<Manifest> of(Path bundle) throws IOException {
     try (Stream<Path> files = Files.list(bundle)) {
       return files
@@ -37,7 +34,7 @@ public record Manifest(Path path, String text, YamlNode root) {
 
   private static Stream<Manifest> read(Path path) {
     try {
-      // Our own files hold one document; an extra manifest may hold several.
+      // Generated files hold one document each, but an extra manifest may hold several.
       return Pattern.compile("^---\\R", Pattern.MULTILINE)
           .splitAsStream(Files.readString(path))
           .map(text -> new Manifest(path, text, document(path, text)));
@@ -52,7 +49,7 @@ public record Manifest(Path path, String text, YamlNode root) {
         .orElseThrow(() -> new IllegalArgumentException(findings.sorted().toString()));
   }
 
-  /** Tells whether this is an object of a kind. */
+  /** Returns whether this object has the given kind. */
   public boolean is(String kind) {
     return root.textAt("kind").equals(kind);
   }

@@ -16,9 +16,12 @@ import java.util.stream.Collectors;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** Alerts and dashboard ask for nothing but what the real exporter told of real brokers. */
+/**
+ * Tests that the alerts and the dashboard use only metrics that the real exporter was seen to
+ * export.
+ */
 class MetricNamesTest {
-  /** The metrics with the names of their labels, as {@link MetricsConsequences} saw them. */
+  /** The metric and label names recorded by {@link MetricsConsequences}. */
   private static final Path TOLD = Path.of("src/test/resources/lab/metrics.txt");
 
   private static final Path ASKED =
@@ -28,7 +31,7 @@ class MetricNamesTest {
   private static final Pattern LABELS = Pattern.compile("(?:by|on) \\(([a-z, ]+)\\)");
   private static final Pattern LABEL = Pattern.compile("(\\w+)=\"(?:[^\"\\\\]|\\\\.)*\"");
 
-  /** Compares what a version of the exporter tells with the record, or writes it. */
+  /** Compares an exporter's metric and label names with the golden file, or updates that file. */
   static void check(String version, String told) throws IOException {
     Set<String> metrics = told.lines()
         .filter(line -> !line.startsWith("#"))

@@ -27,16 +27,19 @@ import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.io.TempDir;
 
 /**
- * Each alert fires when its cause is brought about, and none while the brokers are updated: real
- * brokers with TLS and logins, the real exporter and a real Prometheus.
+ * Tests that each alert fires for its cause and that none fires during a rolling update. It uses
+ * real brokers with TLS and authentication, the real exporter and a real Prometheus.
  */
 class MetricsConsequences {
   private static final Locale LOCALE = Locale.getDefault();
 
-  /** Half a minute in a cluster, {@code minReadySeconds}, is no less here. */
+  /**
+   * The wait after each restarted pod. In scaled time, it exceeds the 30 s of {@code
+   * minReadySeconds}.
+   */
   private static final long MIN_READY_MILLIS = 10_000;
 
-  /** One more than there are partitions, so that some get more than one. */
+  /** One more than the partition count, so that some partition gets more than one record. */
   private static final int UNREAD = 13;
 
   private static final String BROKERS = "kafka_brokers == ";
@@ -44,7 +47,7 @@ class MetricsConsequences {
   @TempDir
   Path directory;
 
-  /** Kafka's clients log in by SCRAM with the digits of the locale, and are refused with others. */
+  /** Kafka's SCRAM client formats numbers in the default locale and fails with non-ASCII digits. */
   @BeforeAll
   static void usesPlainDigits() {
     Locale.setDefault(Locale.ROOT);
@@ -98,7 +101,7 @@ class MetricsConsequences {
     });
   }
 
-  /** Runs the exporter of a bundle beside its brokers, or beside one in place of all. */
+  /** Runs a scenario with the bundle's exporter, against either all brokers or a single node. */
   private void watch(String release, boolean isFolded, Drill drill) throws Exception {
     assumeTrue(
         Files.isExecutable(MetricsLab.PROGRAMS.resolve("prometheus")),
@@ -135,7 +138,7 @@ class MetricsConsequences {
     return UserClient.of(cluster.users().orElseThrow().resolve(user + ".properties"));
   }
 
-  /** Creates a topic whose only copy is on a broker. */
+  /** Creates a topic whose only replica is on the given broker. */
   private static void createWithoutCopies(LocalCluster cluster, int broker) throws Exception {
     try (Admin admin = Admin.create(client(cluster, "ops").options())) {
       admin
@@ -145,7 +148,7 @@ class MetricsConsequences {
     }
   }
 
-  /** Replaces every pod as an update does, the last one first. */
+  /** Performs a rolling update from the last pod to the first. */
   private static void roll(LocalCluster cluster, MetricsLab lab) throws Exception {
     for (int pod = cluster.pods().size() - 1; pod >= 0; pod--) {
       LocalPod each = cluster.pods().get(pod);

@@ -26,14 +26,14 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
- * The real exporter beside brokers of this machine, and a real Prometheus that scrapes it and knows
- * the alerts. Their times are shorter here: a minute takes {@value #PACE} seconds.
+ * Runs the real exporter against local brokers, and a real Prometheus with the generated alerts.
+ * Alert durations are scaled so that one minute takes {@value #PACE} seconds.
  */
 final class MetricsLab implements AutoCloseable {
-  /** The directory with the programs {@code otelcol-contrib} and {@code prometheus}. */
+  /** The directory that contains the {@code otelcol-contrib} and {@code prometheus} binaries. */
   static final Path PROGRAMS = Path.of(System.getProperty("kafka-k3s.metrics", "programs"));
 
-  /** The seconds that a minute of the alerts takes here. */
+  /** The number of seconds that replaces each minute in the alert rules. */
   static final int PACE = 3;
 
   private static final String USER = "exporter";
@@ -41,7 +41,9 @@ final class MetricsLab implements AutoCloseable {
   private static final Pattern PASSWORD = Pattern.compile("password=\"([^\"]*)\"");
   private static final long SECONDS = 180;
 
-  /** Alerts whose cause lasts; the certificates of these brokers are valid for a day. */
+  /**
+   * Alerts that keep firing for the rest of the test. The test certificates expire within a day.
+   */
   private static final String LASTING = "KafkaGroupFallsBehind|KafkaCertificateExpires";
 
   private static final String PROMETHEUS = """
@@ -59,7 +61,9 @@ final class MetricsLab implements AutoCloseable {
   private final int exporterPort = freePort();
   private final int prometheusPort = freePort();
 
-  /** Starts both by the files of a bundle: what runs the exporter, and the alerts. */
+  /**
+   * Starts the exporter and Prometheus, configured from the bundle's Deployment and PrometheusRule.
+   */
   MetricsLab(LocalCluster cluster, Path bundle, Path directory) throws Exception {
     Properties options = UserClient.of(cluster.users().orElseThrow().resolve(USER + ".properties"))
         .options();
@@ -134,19 +138,21 @@ final class MetricsLab implements AutoCloseable {
     }
   }
 
-  /** Returns what the exporter calls itself, {@code otelcol-contrib version 0.146.0}. */
+  /** Returns the exporter's version string, such as {@code otelcol-contrib version 0.146.0}. */
   static String exporterVersion() throws IOException {
     Process version =
         new ProcessBuilder(PROGRAMS.resolve("otelcol-contrib").toString(), "--version").start();
     return new String(version.getInputStream().readAllBytes(), StandardCharsets.UTF_8).strip();
   }
 
-  /** Returns what the exporter tells at this moment; empty where it does not answer. */
+  /** Returns the exporter's current metrics, or an empty string if it does not respond. */
   String told() throws InterruptedException {
     return get(exporterPort, "/metrics");
   }
 
-  /** Returns the result of a query as JSON; empty where Prometheus does not answer yet. */
+  /**
+   * Returns the JSON result of a PromQL query, or an empty string if Prometheus does not respond.
+   */
   String query(String expression) throws InterruptedException {
     return get(
         prometheusPort,
@@ -174,7 +180,7 @@ final class MetricsLab implements AutoCloseable {
     }
   }
 
-  /** Begins what alerts are expected of, once those of the brokers' updates and losses are over. */
+  /** Waits for temporary alerts to clear, then starts timing the given cause. */
   void cause(String what) throws InterruptedException {
     await("absent(ALERTS{alertstate=\"firing\",alertname!~\"" + LASTING + "\"})");
     cause = what;
@@ -189,12 +195,12 @@ final class MetricsLab implements AutoCloseable {
     fired.add(cause + " | " + name + " | " + seconds + " s");
   }
 
-  /** Returns a line for each alert that was awaited: cause, alert, time until it fired. */
+  /** Returns one line per awaited alert, with its cause and the time it took to fire. */
   String fired() {
     return String.join("\n", fired);
   }
 
-  /** Ends the exporter. */
+  /** Kills the exporter. */
   void loseExporter() {
     exporter.destroyForcibly();
   }

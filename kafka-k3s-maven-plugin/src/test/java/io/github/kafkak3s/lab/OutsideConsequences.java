@@ -10,8 +10,8 @@ import org.junit.jupiter.api.condition.EnabledOnOs;
 import org.junit.jupiter.api.condition.OS;
 
 /**
- * Clients that know the nodes of K3s and no name of the cluster bootstrap, write and read through
- * the advertised addresses alone, also after every broker has restarted.
+ * Tests that external clients, which cannot resolve cluster DNS names, can bootstrap, produce and
+ * consume through the advertised addresses, both before and after a rolling update.
  */
 @EnabledOnOs(value = OS.LINUX, disabledReason = "one loopback address per pod")
 class OutsideConsequences {
@@ -37,7 +37,7 @@ class OutsideConsequences {
         users: {shop: {writes: [ports, balanced, web], reads: [ports, balanced, web]}}
       """;
 
-  /** What clients are told of the brokers, by the topic that they use. */
+  /** The expected advertised broker addresses, keyed by the topic that each client uses. */
   private static final Map<String, List<String>> ADVERTISED = Map.of(
       "ports", List.of("k3s.lan:31091", "k3s.lan:31092", "k3s.lan:31093"),
       "balanced", List.of("nodes.lan:9195", "nodes.lan:9196", "nodes.lan:9197"),

@@ -7,7 +7,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import java.util.List;
 import java.util.Set;
 
-/** What voters, ids and formatted disks that do not fit together make of a cluster. */
+/** Reproduces failures caused by inconsistent voters, node IDs and formatted disks. */
 class QuorumConsequences {
   private static final String OTHER_CLUSTER = "MkU3OEVBNTcwNTJENDM2Qg";
 
@@ -75,8 +75,8 @@ class QuorumConsequences {
       third.awaitPort(BareNodes.CLIENT_PORT);
       assertSays("UnknownTopicOrPartition", nodes.client(1, 2).refusal("reach", "orders"));
       old.configure(nodes.combined(0, 0, 1, 2)).start();
-      // Either a controller ends, for its log and the old one's disagree, or the old one gives its
-      // log up.
+      // Either a new controller exits because its log conflicts with the old node's log, or the old
+      // node truncates its log.
       String fault = "Encountered fatal fault: Unexpected error in raft IO thread";
       second.awaitLogOf(fault, "Replayed initial RegisterBrokerRecord for broker 0");
       if (second.log().contains(fault)) {
@@ -165,7 +165,7 @@ class QuorumConsequences {
       int leader = client.partitions("orders").get(0).leader();
       controller.kill();
       assertSays("TimeoutException", client.refusal("create-as", "others", "1", "1"));
-      // An idempotent producer would wait for an id, which the controller gives.
+      // An idempotent producer would block, because producer IDs come from the controller.
       client.with("enable.idempotence=false");
       assertEquals(5, client.produce("orders", 5));
       brokers.get(1 - leader).kill();
@@ -267,7 +267,7 @@ class QuorumConsequences {
         emptied.loseDisk().format().start();
       }
       all.get(1).awaitPort(BareNodes.CLIENT_PORT);
-      // Each election gives them a higher epoch, until it is higher than what the survivor knows.
+      // Each election raises the epoch, until it exceeds the surviving node's epoch.
       for (int restart = 0; restart < 2; restart++) {
         for (BareNode emptied : all.subList(1, 3)) {
           emptied.kill();

@@ -35,19 +35,18 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /**
- * Whole drills of bundles: good ones, whose guarantees hold as the proofs say, and ones that are
- * spoiled by a few edits past the lint, each seen to fail as its rule's page says. A case takes up
- * to some minutes.
+ * Runs full rehearsals. Valid bundles must keep their guarantees as predicted, and deliberately
+ * broken bundles must fail as their rule's page describes. Each test takes up to several minutes.
  */
 class RehearsalConsequences {
-  /** What the images of the foreign bundles are nearest to. */
+  /** The tested Kafka release closest to the images in the hand-written bundles. */
   private static final String FOREIGN_RELEASE = "4.0.2";
 
   @TempDir
   Path directory;
 
   /**
-   * Returns a case's bundle for a release with edits {@code from, to}, each found at least once.
+   * Returns a case's bundle with {@code from, to} replacements applied. Each old text must occur.
    */
   private static ManifestModel spoiled(String name, String release, String... edits)
       throws Exception {
@@ -64,7 +63,9 @@ class RehearsalConsequences {
     return LocalBundles.observed(copy.toAbsolutePath());
   }
 
-  /** Returns a case's bundle as it is once the cluster has formed. */
+  /**
+   * Returns a case's bundle with {@code bootstrap=false}, as it is after the cluster has formed.
+   */
   private static ManifestModel guarded(String name, String release) throws Exception {
     return spoiled(name, release, "    bootstrap=true", "    bootstrap=false");
   }
@@ -120,7 +121,7 @@ class RehearsalConsequences {
     assertEquals(Verdict.BROKEN, rehearsal.verdict());
   }
 
-  /** Asserts that a promise was seen not to hold in an event, and that the model says so too. */
+  /** Asserts that a promise was broken during an event, and that the model predicted this. */
   private static void assertStops(Rehearsal rehearsal, Promise promise, String event) {
     List<Prediction> claims = rehearsal.claims().stream()
         .filter(claim -> claim.promise() == promise && claim.event().contains(event))
@@ -146,7 +147,7 @@ class RehearsalConsequences {
         lostDisks(rehearsal, 3).map(Prediction::observed).toList());
   }
 
-  /** Returns what is said of so many disks that are lost together. */
+  /** Returns the predictions for losing the given number of disks together. */
   private static Stream<Prediction> lostDisks(Rehearsal rehearsal, int count) {
     return rehearsal.claims().stream()
         .filter(claim -> claim.promise() == Promise.DURABILITY
@@ -185,7 +186,7 @@ class RehearsalConsequences {
         lostDisks(rehearsal, 3).map(Prediction::observed).toList());
   }
 
-  /** Its new disks have no quorum that the later nodes could join. */
+  /** All disks are new in a rehearsal, so the added nodes have no existing quorum to join. */
   @Reproduces(
       value = {},
       from = "4.3")
@@ -224,7 +225,7 @@ class RehearsalConsequences {
     Rehearsal rehearsal =
         drill(spoiled("dedicated-3-3", release), release, RehearsalSettings.DEFAULT_STEPS);
     assertHolds(rehearsal);
-    // Which two of the three controllers go depends on which one leads.
+    // The two controllers that are killed depend on which controller is the leader.
     assertTrue(
         rehearsal.claims().stream()
             .anyMatch(claim -> claim.promise() == Promise.CONTROL
@@ -232,7 +233,7 @@ class RehearsalConsequences {
                 && claim.model().equals(Optional.of(false))
                 && claim.observed().equals(Optional.of(false))),
         () -> shown(rehearsal));
-    // The zones' brokers are workloads of their own, and all of them go at a time.
+    // Each zone's brokers are a separate workload, and all workloads update in parallel.
     assertStops(rehearsal, Promise.WRITES, "an update of all workloads at once");
   }
 

@@ -15,9 +15,8 @@ import org.apache.kafka.common.security.auth.SslEngineFactory;
 import org.apache.kafka.common.security.ssl.DefaultSslEngineFactory;
 
 /**
- * Kafka's own TLS engines (KIP-519), made of the files {@code tls.crt}, {@code tls.key} and
- * {@code ca.crt} as they are at each new connection. The directory is the value of
- * {@code lab.tls.directory}.
+ * An SSL engine factory (KIP-519) that reloads {@code tls.crt}, {@code tls.key} and {@code ca.crt}
+ * for new connections when the certificate changes. It reads them from {@code lab.tls.directory}.
  */
 public final class RenewingSslEngineFactory implements SslEngineFactory {
   private Map<String, ?> configs;

@@ -8,13 +8,15 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
 
-/** What options of replication and of topics do in a cluster that has started without a word. */
+/**
+ * Reproduces the effects of replication and topic settings that Kafka accepts without a warning.
+ */
 class ReplicationConsequences {
   private static void assertSays(String text, String actual) {
     assertTrue(actual.contains(text), () -> "expected: " + text + "\n" + actual);
   }
 
-  /** A controller, number 2, and two brokers, all with these options. */
+  /** Starts two brokers and a controller (node 2), all with the given extra config lines. */
   private static List<BareNode> twoBrokers(BareNodes nodes, String... lines) throws Exception {
     nodes.node(2, more(nodes.controller(2, 2), lines)).format().start();
     List<BareNode> brokers = List.of(
@@ -310,7 +312,7 @@ class ReplicationConsequences {
   @Reproduces("KK3509")
   void withoutRacksSomeReplicasShareAZone(String release) throws Exception {
     try (BareNodes nodes = BareNodes.of(release)) {
-      // Brokers 1 and 2 stand for one zone that Kafka has not been told of.
+      // Brokers 1 and 2 represent one zone, but have no broker.rack.
       assertTrue(placed(nodes, "", "", "").contains(Set.of(1, 2)), "no partition on 1 and 2 alone");
     }
   }
@@ -324,7 +326,7 @@ class ReplicationConsequences {
     }
   }
 
-  /** The replicas of 12 partitions of two, on three brokers with these racks. */
+  /** Returns the placement of 12 two-replica partitions on three brokers with the given racks. */
   private static List<Set<Integer>> placed(BareNodes nodes, String... racks) throws Exception {
     List<BareNode> all = new ArrayList<>();
     for (int id = 0; id < 3; id++) {

@@ -19,8 +19,8 @@ import java.util.stream.Collectors;
 import org.junit.jupiter.api.Test;
 
 /**
- * Holds docs/rules/reproduced.md to the cases: which rules' consequences are made to happen on a
- * real broker, on which releases, and why others are not.
+ * Keeps docs/rules/reproduced.md in sync with the tests. That page lists the rules that are
+ * reproduced on real brokers, the affected releases, and why the other rules are not reproduced.
  */
 class ReproducedRulesTest {
   private static final List<Class<?>> CASES = List.of(
@@ -32,30 +32,30 @@ class ReproducedRulesTest {
       TlsConsequences.class,
       ImageConsequences.class);
 
-  private static final String KUBERNETES = "what happens is done by Kubernetes, not by Kafka";
-  private static final String ADVICE = "nothing fails: it is worth knowing";
+  private static final String KUBERNETES = "the behaviour comes from Kubernetes, not Kafka";
+  private static final String ADVICE = "advice only; nothing fails";
 
-  /** Why the rules of an area have no case, by the first two digits of their ids. */
+  /** The reason that a rule category has no test, keyed by the first two digits of the rule ID. */
   private static final Map<String, String> AREAS = Map.of(
-      "00", "about kafka.yaml",
+      "00", "checks kafka.yaml only",
       "10", KUBERNETES,
-      "31", "about topics and users that are declared",
-      "40", "what happens is done by the image's own start scripts or by Kubernetes",
+      "31", "checks declared topics and users",
+      "40", "the behaviour comes from the image's start scripts or from Kubernetes",
       "50", KUBERNETES,
       "60", KUBERNETES,
       "70", KUBERNETES,
-      "80", "about what others could read or do, or done by Kubernetes",
-      "90", "what happens is done by Kubernetes or by a GitOps controller");
+      "80", "a security exposure, or behaviour of Kubernetes",
+      "90", "the behaviour comes from Kubernetes or a GitOps controller");
 
-  /** Why single rules have none, where Kafka's own behaviour is the rule of the area. */
+  /** The reason that an individual rule has no test, overriding the reason for its category. */
   private static final Map<String, String> RULES = Map.of(
-      "KK2104", "what happens is done by the search domains of a pod's DNS",
+      "KK2104", "depends on the pod's DNS search domains",
       "KK2105", ADVICE,
       "KK2114", KUBERNETES,
-      "KK2119", "about two bundles, one after the other",
-      "KK3508", "a proof; other tests hold it to Kafka's own placement",
-      "KK5020", "what happens takes a certificate's lifetime",
-      "KK3513", "what happens needs two hosts");
+      "KK2119", "compares two successive bundles",
+      "KK3508", "a proof; other tests check it against Kafka's replica placement",
+      "KK5020", "appears only when a certificate expires",
+      "KK3513", "needs two hosts");
 
   private static Map<String, List<Method>> cases() {
     Map<String, List<Method>> cases = new TreeMap<>();
@@ -100,26 +100,26 @@ class ReproducedRulesTest {
       }
     }
     return """
-        # Rules that are reproduced
+        # Rules reproduced on real brokers
 
-        <!-- Generated from the cases. Do not edit: CONTRIBUTING.md says how to regenerate it. -->
+        <!-- Generated from the tests. Do not edit: CONTRIBUTING.md explains how to regenerate it. -->
 
-        Many rules speak of what a broker does. For these a case starts real nodes of each release with the
-        smallest broken configuration, and asserts what the rule's page says: an exit code and Kafka's own
-        words, a refused request, an option's effective value. The releases are those of the lab, %s.
+        Many rules describe broker behaviour. For these rules, a test starts real Kafka nodes with the smallest
+        broken configuration and asserts the documented consequence: an exit code and log message, a rejected
+        request, or an effective config value. The tested releases are %s.
 
         ```sh
         mvn test -pl kafka-k3s-maven-plugin -Dtest='*Consequences'                         # every release
-        mvn test -pl kafka-k3s-maven-plugin -Dtest='*Consequences' -Dkafka-k3s.lab=4.3.1   # one of them
+        mvn test -pl kafka-k3s-maven-plugin -Dtest='*Consequences' -Dkafka-k3s.lab=4.3.1   # one release
         ```
 
-        ## With a case
+        ## Rules with a test
 
-        | rule | name | from | cases |
+        | rule | name | from | tests |
         |---|---|---|---|
         """.formatted(String.join(", ", LabBundles.RELEASES)) + with + """
 
-        ## Without one
+        ## Rules without a test
 
         | rule | name | why |
         |---|---|---|

@@ -15,21 +15,21 @@ import org.junit.jupiter.params.support.AnnotationConsumer;
 import org.junit.jupiter.params.support.ParameterDeclarations;
 
 /**
- * A case that makes what the pages of these rules say happen on a real broker, once for each
- * affected release of the lab. {@code -Dkafka-k3s.lab=4.3.1,4.4.0} runs it on those alone.
+ * Marks a test that reproduces the documented consequence of lint rules on real brokers. It runs
+ * once for each affected release. Use {@code -Dkafka-k3s.lab=4.3.1,4.4.0} to select releases.
  */
 @Target(ElementType.METHOD)
 @Retention(RetentionPolicy.RUNTIME)
 @ParameterizedTest(name = "Kafka {0}", allowZeroInvocations = true)
 @ArgumentsSource(Reproduces.Releases.class)
 @interface Reproduces {
-  /** The rules. */
+  /** The IDs of the reproduced rules. */
   String[] value();
 
-  /** The first line that is affected. */
+  /** The first affected Kafka minor version. */
   String from() default "3.9";
 
-  /** The releases of the lab that are affected and asked for. */
+  /** Provides the affected releases, filtered by {@code kafka-k3s.lab}. */
   final class Releases implements ArgumentsProvider, AnnotationConsumer<Reproduces> {
     private String from;
 
@@ -47,14 +47,14 @@ import org.junit.jupiter.params.support.ParameterDeclarations;
           .map(Arguments::of);
     }
 
-    /** Returns the releases of the lab from a line on. */
+    /** Returns the available releases, starting at the given minor version. */
     static List<String> affected(String from) {
       return LabBundles.RELEASES.stream()
           .filter(release -> compare(release, from) >= 0)
           .toList();
     }
 
-    /** Compares a release with a line, {@code 4.3.1} with {@code 4.3}. */
+    /** Compares a release such as {@code 4.3.1} with a minor version such as {@code 4.3}. */
     static int compare(String release, String line) {
       String[] numbers = release.split("\\.");
       String[] others = line.split("\\.");

@@ -13,15 +13,17 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicInteger;
 
 /**
- * A rolling update begins while a broker that lost its disk still copies its partitions, and a
- * client writes with acks=all: with the generated readiness probe, and with one that asks the port.
+ * Starts a rolling update while a broker that lost its disk is still catching up and a client
+ * produces with acks=all. It compares the generated readiness probe with a plain TCP probe.
  */
 class RollingUpdateConsequences {
   private static final String PROBE = "readinessProbe:\n            exec:\n"
       + "              command:\n                - /bin/sh\n                - -c\n"
       + "                - read -r state </tmp/readiness; echo \"$state\"; [ \"$state\" = 'in sync' ]";
 
-  /** What brokers send to a replica that is not in sync, in bytes a second: as good as nothing. */
+  /**
+   * A replication throttle, in bytes per second, that practically stops a replica from catching up.
+   */
   private static final int SLOW = 1_000;
 
   private static final int FAST = 100_000_000;
@@ -54,10 +56,10 @@ class RollingUpdateConsequences {
   }
 
   /**
-   * Returns how many replicas of a partition are in sync at worst while a pod is down.
+   * Returns the smallest ISR size of any partition while a pod is down.
    *
-   * @param waits whether the update waits for the broker that copies: then it copies for a minute,
-   *     otherwise until the last pod is down
+   * @param waits whether the update waits for the lagging broker; if so, the throttle is lifted
+   * after a minute, otherwise when the last pod is down
    */
   private static int fewestInSync(String name, ManifestModel bundle, String release, boolean waits)
       throws Exception {

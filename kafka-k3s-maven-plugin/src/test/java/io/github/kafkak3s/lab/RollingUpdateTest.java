@@ -14,7 +14,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.EnabledOnOs;
 import org.junit.jupiter.api.condition.OS;
 
-/** What a rolling update waits for. */
+/** Tests the readiness condition that a rolling update waits for. */
 @EnabledOnOs(value = OS.LINUX, disabledReason = "one loopback address per pod")
 @Tag("slow")
 class RollingUpdateTest {
@@ -23,7 +23,9 @@ class RollingUpdateTest {
     assertWaits(LabBundles.RELEASE);
   }
 
-  /** Copies to a new disk, restarts with a broker down for good, and starts all at once. */
+  /**
+   * Checks readiness after a disk loss, with one broker permanently down, and after a full restart.
+   */
   static void assertWaits(String release) throws Exception {
     try (UpdatedCluster cluster = UpdatedCluster.of(LocalBundles.golden("smallest"), release)) {
       LabClient client = cluster.client();
@@ -32,8 +34,8 @@ class RollingUpdateTest {
       cluster.limit(1_000, "orders");
       LocalPod last = cluster.pod("kafka-2");
       last.kill();
-      // Kafka does not limit what replicas in sync get, and a killed one is in sync for some
-      // seconds.
+      // The throttle does not apply to in-sync replicas, and a killed replica stays in the ISR for
+      // a few seconds.
       awaitInSync(client, Set.of(0, 1));
       cluster.loseDisk(last);
       String words = awaitWords(last);
@@ -43,7 +45,7 @@ class RollingUpdateTest {
       LocalBundles.await(last, State.READY);
       assertInSync(client, Set.of(0, 1, 2));
 
-      // One is down for good: the others still become ready, in turn.
+      // With one broker permanently down, the other brokers must still become ready.
       cluster.pod("kafka-1").kill();
       UpdatedCluster.update(List.of(cluster.pod("kafka-0"), last), 0, () -> {});
       assertInSync(client, Set.of(0, 2));

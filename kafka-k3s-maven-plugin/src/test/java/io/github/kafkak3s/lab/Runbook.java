@@ -6,14 +6,14 @@ import java.nio.file.Files;
 import java.util.ArrayList;
 import java.util.List;
 
-/** The shell commands of a page of the documentation, as a reader copies them. */
+/** The shell code blocks of a documentation page. */
 public record Runbook(String page, List<String> blocks) {
-  /** Reads a page, {@code docs/running.md}. */
+  /** Reads a page by its path relative to the repository root. */
   public static Runbook of(String page) throws IOException {
     return of(page, Files.readString(CaseFiles.repository().resolve(page)));
   }
 
-  /** Reads the text of a page. */
+  /** Extracts the {@code sh} code blocks from the text of a page. */
   static Runbook of(String page, String text) {
     List<String> blocks = new ArrayList<>();
     StringBuilder block = null;
@@ -32,7 +32,7 @@ public record Runbook(String page, List<String> blocks) {
     return new Runbook(page, List.copyOf(blocks));
   }
 
-  /** Returns the one block that holds a text; edits {@code from, to} fill in what readers do. */
+  /** Returns the only block that contains a text, with {@code from, to} replacements applied. */
   public String block(String text, String... edits) {
     List<String> found = blocks.stream().filter(each -> each.contains(text)).toList();
     if (found.size() != 1) {

@@ -12,8 +12,8 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /**
- * What the runbooks say, run as it is written there: each command is read out of its page. The
- * cases end on the release that is named; those that upgrade begin on the line before.
+ * Runs the runbooks' commands exactly as they appear in the documentation. Each test ends on the
+ * given release; upgrade tests start on the previous minor version.
  */
 class RunbookConsequences {
   private static final String RUNNING = "docs/running.md";
@@ -21,7 +21,7 @@ class RunbookConsequences {
   private static final Pattern LOST = Pattern.compile("(?m)^2\\s+(\\S+)\\s.*\\sFollower\\s*$");
 
   /**
-   * Three nodes as the smallest bundle has them; they bear with a machine that has much else to do.
+   * Creates three nodes like those in the smallest bundle, with longer timeouts for busy machines.
    */
   private static List<BareNode> three(BareNodes nodes) throws Exception {
     List<BareNode> three = new ArrayList<>();
@@ -55,7 +55,7 @@ class RunbookConsequences {
     return release.substring(0, release.lastIndexOf('.'));
   }
 
-  /** Returns the release of the lab that is one minor number older. */
+  /** Returns the tested release of the previous minor version. */
   private static String before(String release) {
     return LabBundles.RELEASES.get(LabBundles.RELEASES.indexOf(release) - 1);
   }
@@ -151,7 +151,7 @@ class RunbookConsequences {
     }
   }
 
-  /** Repeats a command while the controllers elect a leader, as the page says. */
+  /** Retries a command while the controllers elect a leader, as the runbook instructs. */
   static String repeat(LabKubectl kubectl, String command) throws Exception {
     BareNode.Ended ended = kubectl.tryRun(command);
     for (int i = 0; i < 10 && ended.output().contains("NotLeaderOrFollowerException"); i++) {
@@ -173,7 +173,7 @@ class RunbookConsequences {
     return client;
   }
 
-  /** Makes a topic as the cluster does by default, and writes to it with acks=all. */
+  /** Creates a topic with the cluster defaults and produces to it with acks=all. */
   private static void write(LabClient client, String topic, int records) throws Exception {
     assertEquals(3, client.createTopic(topic).replicationFactor());
     assertEquals(records, client.produce(topic, records));

@@ -15,7 +15,9 @@ import java.util.stream.Stream;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
-/** What can be said of a runbook without a cluster; {@link RunbookConsequences} runs them. */
+/**
+ * Checks the syntax and tool names of runbook commands. {@link RunbookConsequences} executes them.
+ */
 class RunbookTest {
   private static final Pattern TOOL = Pattern.compile("/opt/kafka/bin/([a-z-]+\\.sh)");
 

@@ -21,10 +21,12 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
 /**
- * Every document of a bundle against strict JSON schemas of seven Kubernetes releases. The schemas
- * are no part of this project: the system property {@code kafka-k3s.schemas} names a folder of
- * {@code k8s-1.30} to {@code k8s-1.36}, each with files {@code <group>_<version>_<kind>.json}, and
- * of such files for custom resources; without it these tests are skipped.
+ * Validates every generated manifest against the strict JSON schemas of seven Kubernetes releases.
+ *
+ * <p>The schemas are not part of this project, so the tests are skipped unless the system property
+ * {@code kafka-k3s.schemas} points to a directory with them. It must contain {@code k8s-1.30} to
+ * {@code k8s-1.36}, each with {@code <group>_<version>_<kind>.json} files, plus such files for
+ * custom resources.
  */
 class SchemaTest {
   private static final SchemaRegistry REGISTRY =

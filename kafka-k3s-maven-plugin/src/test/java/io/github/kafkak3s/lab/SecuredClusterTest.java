@@ -9,7 +9,9 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.EnabledOnOs;
 import org.junit.jupiter.api.condition.OS;
 
-/** Users of a cluster may do what kafka.yaml declares, by the files that are emitted and made. */
+/**
+ * Tests that the generated files and Secrets give users exactly the access declared in kafka.yaml.
+ */
 @EnabledOnOs(value = OS.LINUX, disabledReason = "one loopback address per pod")
 @Tag("slow")
 class SecuredClusterTest {
@@ -46,7 +48,7 @@ class SecuredClusterTest {
     }
   }
 
-  /** Another computer has no Secrets, and must make none that do not fit those of the cluster. */
+  /** A fresh clone has no Secrets, and new Secrets must be compatible with the running cluster. */
   @Test
   void letsInAUserWhoIsAddedFromAFreshClone() throws Exception {
     try (EmittedCluster cluster = EmittedCluster.of(LabBundles.RELEASE, ONE_NODE)) {
@@ -61,7 +63,7 @@ class SecuredClusterTest {
     }
   }
 
-  /** Asserts who may do what in a cluster with the topics and users from above. */
+  /** Asserts the allowed and denied operations for the topics and users in {@code ONE_NODE}. */
   static void assertGuarded(EmittedCluster cluster) throws Exception {
     String topic = "orders.placed";
     Path shop = cluster.client("orders-user-shop");
@@ -70,7 +72,7 @@ class SecuredClusterTest {
     assertEquals(5, cluster.as(billing).consume(topic, "billing", 5));
 
     assertRefused("TopicAuthorization", cluster, shop, "produce", "orders.audit", "1");
-    // Who may write nothing gets no id as a producer.
+    // A user without any write permission cannot obtain a producer ID.
     assertRefused("ClusterAuthorization", cluster, billing, "produce", topic, "1");
     assertRefused("GroupAuthorization", cluster, billing, "consume", topic, "others", "1");
     Path wrong = cluster.clientWithWrongPassword("orders-user-shop");
@@ -79,7 +81,7 @@ class SecuredClusterTest {
     assertOnlyOwnCertificates(cluster, "orders", topic);
   }
 
-  /** Asserts that the nodes' listener knows the cluster's name by its own authority alone. */
+  /** Asserts that the internal listener accepts only certificates signed by the cluster's CA. */
   static void assertOnlyOwnCertificates(EmittedCluster cluster, String name, String topic)
       throws Exception {
     cluster.as(cluster.certified(name, 9094, false)).describeTopic(topic);

@@ -11,7 +11,7 @@ import java.util.Base64;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
 
-/** Who is let in, and who is shut out, by authorizers, SCRAM and TLS. */
+/** Reproduces the effects of authorizer, SCRAM and TLS misconfigurations. */
 class SecurityConsequences {
   private static final String AUTHORIZER =
       "org.apache.kafka.metadata.authorizer.StandardAuthorizer";
@@ -144,11 +144,14 @@ class SecurityConsequences {
     }
   }
 
-  /** Makes a key and its certificate as cert-manager writes them, {@code BEGIN EC PRIVATE KEY}. */
+  /**
+   * Writes a key in cert-manager's default format ({@code BEGIN EC PRIVATE KEY}) with its
+   * certificate.
+   */
   private static Path olderPem(Path directory) throws Exception {
     KeyStore store = KeyStore.getInstance(certificate(directory).toFile(), SECRET);
     byte[] whole = store.getKey("elsewhere", SECRET).getEncoded();
-    // PKCS#8 is a sequence of a version, an algorithm and the older form.
+    // PKCS#8 is a sequence of a version, an algorithm and the SEC 1 key.
     int algorithm = contentAt(whole, 0) + 3;
     int older = contentAt(whole, contentAt(whole, algorithm) + whole[algorithm + 1]);
     String text = pem("EC PRIVATE KEY", Arrays.copyOfRange(whole, older, whole.length))
@@ -156,7 +159,7 @@ class SecurityConsequences {
     return Files.writeString(directory.resolve("elsewhere.pem"), text);
   }
 
-  /** Returns where the content of a DER value begins, behind its tag and length. */
+  /** Returns the offset of a DER value's content, after its tag and length. */
   private static int contentAt(byte[] der, int start) {
     return der[start + 1] >= 0 ? start + 2 : start + 2 + (der[start + 1] & 0x7F);
   }
@@ -180,7 +183,7 @@ class SecurityConsequences {
         .with("ssl.truststore.password", "secret");
   }
 
-  /** Makes a certificate of a host that is none of the cluster, which vouches for itself. */
+  /** Creates a self-signed certificate for a host name outside the cluster. */
   private static Path certificate(Path directory) throws Exception {
     Path store = directory.resolve("elsewhere.p12");
     Process keytool = new ProcessBuilder(

@@ -7,11 +7,11 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import java.nio.file.Files;
 import java.util.List;
 
-/** What one node does with its options, its disk and its heap when it is formatted or started. */
+/** Reproduces format and startup failures of a single node caused by its config, disk or heap. */
 class StartConsequences {
   private static final String MAP = "listener.security.protocol.map";
 
-  /** The smallest node that works; each case breaks one thing of it. */
+  /** Returns a minimal working config. Each test breaks one part of it. */
   private static BareOptions sound(BareNodes nodes) {
     return nodes
         .combined(0, 0)
@@ -58,7 +58,7 @@ class StartConsequences {
       assertStartFails(
           nodes,
           sound(nodes).with("controller.quorum.voters", "0@$CONTROLLER:9093"),
-          // 3.9 accepts the entry, with the host CONTROLLER, and goes on to read its disk.
+          // 3.9 accepts the entry with the host CONTROLLER and then fails on the unformatted disk.
           nodes.since("4.0")
               ? "Failed to parse host name from entry 0@$CONTROLLER:9093"
               : "No readable meta.properties files found.");
@@ -370,8 +370,8 @@ class StartConsequences {
           .with(
               "listeners", nodes.listener("PLAINTEXT", 1) + "," + nodes.listener("CONTROLLER", 1));
       BareNode.Ended ended = nodes.node(1, twin).start().awaitEnd();
-      // The broker's part locks the directory, but by then the controller's part has written to its
-      // log. Which of the two processes trips over that differs from run to run.
+      // The broker locks the directory only after the controller has written to its log. Which
+      // process fails as a result varies between runs.
       assertTrue(ended.exit() != 0, ended::toString);
       String said = ended.output() + first.log();
       assertTrue(

@@ -25,7 +25,7 @@ import org.junit.jupiter.api.condition.EnabledOnOs;
 import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.api.io.TempDir;
 
-/** The goal {@code status} asks real brokers; a script stands for kubectl. */
+/** Tests the {@code status} goal against real brokers, with a stub script in place of kubectl. */
 @EnabledOnOs(value = OS.LINUX, disabledReason = "one loopback address per pod")
 @Tag("slow")
 class StatusTest {
@@ -78,7 +78,7 @@ class StatusTest {
     assertTrue(file.toFile().setExecutable(true));
   }
 
-  /** Prepares what a pod has: Java and Kafka's libraries. */
+  /** Creates the parts of the image that the goal needs: Java and Kafka's libraries. */
   private void image(BareMachine machine) throws IOException {
     List<String> java = machine.command("-Xmx64m", "", List.of());
     script(
@@ -121,7 +121,7 @@ class StatusTest {
     }
   }
 
-  /** The connection ends with kubectl, and with it the input of what runs in the pod. */
+  /** When kubectl exits, the program in the pod loses its stdin and must exit too. */
   @Test
   void noProgramStaysInThePod() throws Exception {
     try (BareMachine machine = BareMachine.of(LabBundles.RELEASE, List.of("kafka-0"))) {

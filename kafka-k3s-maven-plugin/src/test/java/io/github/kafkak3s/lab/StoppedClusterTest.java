@@ -22,7 +22,7 @@ import org.junit.jupiter.api.condition.EnabledOnOs;
 import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.api.io.TempDir;
 
-/** A cluster whose pods are all stopped and started at once, as {@code stopped} does. */
+/** Tests stopping and restarting all pods at once, as the {@code stopped} field does. */
 @EnabledOnOs(value = OS.LINUX, disabledReason = "one loopback address per pod")
 @Tag("slow")
 class StoppedClusterTest {
@@ -57,7 +57,7 @@ class StoppedClusterTest {
         while (pod.state() != State.DOWN && System.nanoTime() < grace) {
           Thread.sleep(100);
         }
-        // The last ones may wait for a controller that is gone, until the kubelet ends them.
+        // The last pods may wait for a stopped controller until the kubelet kills them.
         pod.kill();
       }
       LocalBundles.serve(cluster);

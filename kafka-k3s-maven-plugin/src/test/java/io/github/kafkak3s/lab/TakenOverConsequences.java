@@ -11,15 +11,14 @@ import java.util.List;
 import java.util.stream.IntStream;
 
 /**
- * Disks of other installations that are taken over as docs/taking-over-disks.md says: old nodes
- * fill them under other host names, listeners and directories, then the nodes of a kafka.yaml start
- * on them.
+ * Tests reusing the volumes of another Kafka installation. Old nodes write data with different host
+ * names, listeners and directories, then the nodes of a kafka.yaml start on the same disks.
  */
 class TakenOverConsequences {
   private static final List<String> DIRECTORY_IDS =
       List.of("dGFrZW5vdmVyZGlzazAwMA", "dGFrZW5vdmVyZGlzazAwMQ", "dGFrZW5vdmVyZGlzazAwMg");
 
-  /** Bitnami's chart: from 32 on, the disks know where the controllers were. */
+  /** From version 32 of Bitnami's chart, the controllers' addresses are stored on the disks. */
   @Reproduces("KK0016")
   void bitnami(String release) throws Exception {
     boolean isDynamic = Reproduces.Releases.compare(release, "4.0") >= 0;
@@ -34,7 +33,7 @@ class TakenOverConsequences {
   private static void takeOver(String release, boolean isDynamic, String logDir) throws Exception {
     try (BareNodes nodes = BareNodes.of(release)) {
       List<BareNode> old = fill(nodes, isDynamic, logDir);
-      // Voters whose addresses are on the disks find each other by these, until they have new ones.
+      // Voters use the addresses stored on their disks until they register new addresses.
       List<String> known = isDynamic ? List.of("kafka-0", "kafka-1", "kafka-2") : List.of();
       try (EmittedCluster cluster = EmittedCluster.of(release, kafkaYaml(release, logDir), known)) {
         for (int id = 0; id < 3; id++) {
@@ -48,7 +47,7 @@ class TakenOverConsequences {
         assertEquals(new LabClient.Topic(3, 3), client.describeTopic("orders"));
         assertEquals(100, client.consume("orders", "new", 100));
         assertEquals(10, client.produce("orders", 10));
-        assertEquals(10, client.consume("orders", "billing", 10), "goes on where it was");
+        assertEquals(10, client.consume("orders", "billing", 10), "the group resumes from its committed offset");
         BareNode.stop(cluster.pods().values());
         for (int id = 0; id < 3; id++) {
           Files.move(cluster.volume(pod(id)), volume(nodes, id));
@@ -57,7 +56,7 @@ class TakenOverConsequences {
       if (isDynamic) {
         return;
       }
-      // The way back: the old nodes, with what was written since.
+      // Roll back: the old nodes must start with the data written in the meantime.
       for (BareNode node : old) {
         node.start();
       }
@@ -68,7 +67,9 @@ class TakenOverConsequences {
     }
   }
 
-  /** The disks of controllers are empty, those of brokers are not, and the cluster forms anew. */
+  /**
+   * With empty metadata logs but existing broker data, a new cluster forms and deletes that data.
+   */
   @Reproduces("KK0016")
   void aNewClusterDeletesOldRecords(String release) throws Exception {
     try (BareNodes nodes = BareNodes.of(release)) {
@@ -92,7 +93,7 @@ class TakenOverConsequences {
         .allMatch(partition -> Files.exists(node.disk().resolve("orders-" + partition)));
   }
 
-  /** Runs three nodes, lets a group read 100 records, and stops them. */
+  /** Starts three nodes, produces and consumes 100 records, and stops the nodes. */
   private static List<BareNode> fill(BareNodes nodes, boolean isDynamic, String logDir)
       throws Exception {
     List<BareNode> old = new ArrayList<>();
@@ -154,7 +155,9 @@ class TakenOverConsequences {
         """.formatted(release, BareNodes.CLUSTER_ID, logDir);
   }
 
-  /** Controllers with other addresses take some time to find each other. */
+  /**
+   * Returns a client with a long timeout, since controllers are slow to reconnect at new addresses.
+   */
   private static LabClient patient(BareNodes nodes) throws Exception {
     LabClient client = nodes.client(0, 1, 2);
     client.patience(150);

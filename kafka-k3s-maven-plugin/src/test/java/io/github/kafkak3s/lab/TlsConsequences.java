@@ -15,8 +15,8 @@ import java.util.List;
 import java.util.concurrent.CompletableFuture;
 
 /**
- * Clusters that get TLS and logins, and lose them, while clients write and read; and the golden
- * bundles that have them from the start.
+ * Tests enabling and disabling TLS and authentication under client traffic, and the golden bundles
+ * that start with both enabled.
  */
 class TlsConsequences {
   private static final String PLAIN = """
@@ -45,8 +45,8 @@ class TlsConsequences {
   }
 
   /**
-   * Does what a sync does: the Job runs while the pods are replaced. Says how long nothing was
-   * acknowledged at most.
+   * Simulates a GitOps sync, running the provisioner during the rolling update. Prints the longest
+   * write pause.
    */
   private static void update(
       EmittedCluster cluster, String what, String kafkaYaml, LiveTraffic... traffic)
@@ -97,7 +97,10 @@ class TlsConsequences {
     }
   }
 
-  /** The first pod that an update restarts gives up in the end, and is restarted for ever. */
+  /**
+   * Asserts that the first updated pod cannot reach the other nodes and exits, causing a crash
+   * loop.
+   */
   private static void assertLosesOthers(EmittedCluster cluster) throws Exception {
     BareNode last = cluster.node("kafka-2");
     last.stop().configure(BareNodes.impatient(last.options())).start();
@@ -116,7 +119,7 @@ class TlsConsequences {
       update(cluster, "logins beside", tls + LOGIN + "  listeners:\n" + both, open);
       LiveTraffic known = cluster.write("known", cluster.client("kafka-user-ops"));
       assertNothingLost(open);
-      // As ordinary updates do, this one also brings a certificate that was renewed.
+      // Also renew the certificate, as may happen during any update.
       cluster.renew();
       update(cluster, "logins alone", tls + LOGIN + "  listeners:\n" + login, known);
       assertNothingLost(known);

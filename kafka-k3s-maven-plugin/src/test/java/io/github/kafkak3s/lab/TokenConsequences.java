@@ -6,7 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import java.nio.file.Path;
 
-/** Clients authenticate with tokens of a provider, beside others with passwords. */
+/** Tests OAuth token authentication alongside password authentication. */
 class TokenConsequences {
   private static final String KAFKA_YAML = """
       apiVersion: kafka-k3s/v1
@@ -65,7 +65,7 @@ class TokenConsequences {
   }
 
   /**
-   * A broker fetches the provider's keys once, while it starts, also for clients with passwords.
+   * A broker fetches the provider's keys at startup, so an outage also affects password clients.
    */
   @Reproduces(value = {})
   void noBrokerStartsWithoutTheProvider(String release) throws Exception {

@@ -25,11 +25,11 @@ import javax.net.ssl.SSLContext;
 import javax.security.auth.x500.X500Principal;
 
 /**
- * A small OpenID Connect provider on loopback, with a certificate of an authority of its own. Its
- * token endpoint knows every client by one secret.
+ * A minimal OpenID Connect provider on the loopback address, with its own CA. The token endpoint
+ * accepts the same secret for every client.
  */
 final class TokenIssuer implements AutoCloseable {
-  /** The secret of every client. */
+  /** The client secret shared by all clients. */
   static final String SECRET = "known-to-the-issuer";
 
   private static final String PASSWORD = "of the test";
@@ -59,17 +59,19 @@ final class TokenIssuer implements AutoCloseable {
     server.start();
   }
 
-  /** Returns its URL, which is the claim {@code iss}. */
+  /** Returns the issuer URL, used as the {@code iss} claim. */
   String url() {
     return "https://127.0.0.1:" + server.getAddress().getPort();
   }
 
-  /** Returns the certificate of the authority in PEM. */
+  /** Returns the CA certificate in PEM format. */
   String authorityPem() throws GeneralSecurityException {
     return Identity.pem(authority.certificate());
   }
 
-  /** Returns a token that ends after some seconds, or has ended before as many. */
+  /**
+   * Returns a token that expires after the given seconds. A negative value gives an expired token.
+   */
   String token(String user, String audience, int seconds) {
     long now = System.currentTimeMillis() / 1000;
     String claims =
@@ -93,7 +95,9 @@ final class TokenIssuer implements AutoCloseable {
         .formatted(base64(known.getModulus()), base64(known.getPublicExponent()));
   }
 
-  /** Grants client credentials (RFC 6749, section 4.4), by HTTP's basic authentication. */
+  /**
+   * Handles the client credentials grant (RFC 6749, section 4.4) with HTTP basic authentication.
+   */
   private void issue(HttpExchange exchange) throws IOException {
     String sent = exchange.getRequestHeaders().getFirst("Authorization");
     String[] client = new String(

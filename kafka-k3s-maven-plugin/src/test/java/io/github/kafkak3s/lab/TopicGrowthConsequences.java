@@ -9,7 +9,7 @@ import java.util.List;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 
-/** Declared topics of a running cluster get a larger {@code replicationFactor}. */
+/** Tests increasing the {@code replicationFactor} of declared topics in a running cluster. */
 class TopicGrowthConsequences {
   private static final int RECORDS = 300_000;
 
@@ -21,7 +21,9 @@ class TopicGrowthConsequences {
         """.formatted(replicas);
   }
 
-  /** Lets disks have this size; returns whether this user may mount file systems. */
+  /**
+   * Mounts a tmpfs with the given options on each disk. Returns false if mounting is not permitted.
+   */
   private static boolean resize(List<Path> disks, String options) throws Exception {
     boolean may = true;
     for (Path disk : disks) {
@@ -41,7 +43,7 @@ class TopicGrowthConsequences {
   @Reproduces({})
   void aTopicThatDoesNotFitWaitsForALargerDisk(String release) throws Exception {
     try (EmittedCluster cluster = EmittedCluster.of(release, yaml(release, 1))) {
-      // One of them has to take a replica, wherever the first one is.
+      // At least one of these disks must receive a new replica, wherever the first replica is.
       List<Path> disks = List.of(cluster.volume("kafka-1"), cluster.volume("kafka-2"));
       for (Path disk : disks) {
         Files.createDirectories(disk);

@@ -22,7 +22,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
 import java.util.concurrent.TimeUnit;
 
-/** The pods of a generated bundle here, whose replicas can be made to copy slowly. */
+/** A local cluster from a generated bundle with throttled replication, for rolling update tests. */
 final class UpdatedCluster implements AutoCloseable {
   private static final String RATE = "leader.replication.throttled.rate";
   private static final int LARGE = 500_000;
@@ -75,7 +75,7 @@ final class UpdatedCluster implements AutoCloseable {
     return pods().stream().filter(pod -> pod.name().equals(name)).findFirst().orElseThrow();
   }
 
-  /** Begins to write and read a topic. */
+  /** Starts producing to and consuming from a topic. */
   LiveTraffic write(String topic) throws Exception {
     Path log = directory.resolve("traffic.log");
     List<String> arguments =
@@ -83,14 +83,14 @@ final class UpdatedCluster implements AutoCloseable {
     return LiveTraffic.of(cluster.startChild(LiveTraffic.MAIN, "96m", arguments, log), log, topic);
   }
 
-  /** Writes so many MB to a topic. */
+  /** Writes the given number of megabytes to a topic. */
   void fill(String topic, int megabytes) throws Exception {
     for (int i = 0; i < 2 * megabytes; i++) {
       client.produceLarge(topic, LARGE);
     }
   }
 
-  /** Limits what each broker sends to replicas of these topics that are not in sync, in bytes/s. */
+  /** Throttles replication to out-of-sync replicas of the given topics, in bytes per second. */
   void limit(int rate, String... topics) throws Exception {
     for (String topic : topics) {
       client.alterTopic(topic, "leader.replication.throttled.replicas", "*");
@@ -98,7 +98,7 @@ final class UpdatedCluster implements AutoCloseable {
     client.alterBrokers(RATE, Integer.toString(rate));
   }
 
-  /** Sets another limit after so many seconds. */
+  /** Changes the throttle rate after a delay. */
   CompletableFuture<Void> limitAfter(int seconds, int rate) {
     return CompletableFuture.runAsync(
         () -> {
@@ -111,7 +111,9 @@ final class UpdatedCluster implements AutoCloseable {
         CompletableFuture.delayedExecutor(seconds, TimeUnit.SECONDS));
   }
 
-  /** Returns what a tool prints that describes under-replicated partitions. */
+  /**
+   * Runs a Kafka tool to describe under-replicated partitions and returns one line per partition.
+   */
   List<String> underReplicated(String mainClass, String... first) throws Exception {
     List<String> arguments = new ArrayList<>(List.of(first));
     String server = cluster.bootstrapServers().get("CLIENT");
@@ -127,8 +129,8 @@ final class UpdatedCluster implements AutoCloseable {
   }
 
   /**
-   * Returns the properties file that a pod's Kafka reads: its copy, or with older defaults the
-   * mounted one.
+   * Returns the properties file that a pod reads: its copy, or the mounted file with older
+   * defaults.
    */
   Path properties(String pod) {
     Path own = directory.resolve("pods/pods/" + pod);
@@ -144,14 +146,14 @@ final class UpdatedCluster implements AutoCloseable {
     assertEquals(Optional.empty(), pod.start());
   }
 
-  /** What is done while one of the pods is down. */
+  /** An action to run while a pod is down. */
   interface WhileDown {
     void see() throws Exception;
   }
 
   /**
-   * Restarts pods as a StatefulSet's update does: the last first, the next when it is ready and has
-   * been for a while.
+   * Restarts pods from last to first like a StatefulSet, waiting for readiness and {@code
+   * minReadyMillis} after each pod.
    */
   static void update(List<LocalPod> pods, long minReadyMillis, WhileDown whileDown)
       throws Exception {

@@ -24,9 +24,9 @@ import java.util.List;
 import java.util.Optional;
 import java.util.stream.IntStream;
 
-/** Rehearsals made by hand: such as drills give, and such as no drill gives. */
+/** Rehearsal results for report tests, including both realistic and extreme cases. */
 public final class Rehearsals {
-  /** What breaks a page that does not escape, or a terminal or a line of writing. */
+  /** Text that would break unescaped HTML, a terminal or the text direction. */
   static final String NASTY =
       "</title><script>alert(1)</script>\"'&amp; \u0001\u001b[31m\u0085\u202eevil\u2066 \ud800 \uFFFE"
           + " \u2028 שלום é 😀 \n]]> --> ";
@@ -36,7 +36,7 @@ public final class Rehearsals {
 
   private Rehearsals() {}
 
-  /** Returns a rehearsal of three combined nodes in which all is well. */
+  /** Returns a successful rehearsal of three combined nodes. */
   public static Rehearsal holds() {
     List<StepResult> steps = List.of(
         new StepResult(
@@ -89,7 +89,7 @@ public final class Rehearsals {
             "The listener EXTERNAL is started, but no client came through it."));
   }
 
-  /** Returns one whose time was over in the middle of the roll. */
+  /** Returns a rehearsal that timed out during the rolling update. */
   public static Rehearsal unfinished() {
     Rehearsal unformed = unformed();
     String late = "not tried, the time of the rehearsal was over";
@@ -117,8 +117,7 @@ public final class Rehearsals {
   }
 
   /**
-   * Returns what {@link #holds} shows with a broken guarantee, a failed step, lost records and a
-   * disagreement.
+   * Returns {@link #holds} with a broken guarantee, failed steps, lost records and a disagreement.
    */
   public static Rehearsal broken() {
     Rehearsal good = holds();
@@ -169,7 +168,7 @@ public final class Rehearsals {
         good.leftOut());
   }
 
-  /** Returns a rehearsal in which nothing is wrong but the model. */
+  /** Returns a rehearsal whose only problem is a wrong prediction by the model. */
   public static Rehearsal disagrees() {
     Rehearsal good = holds();
     List<Prediction> claims = new ArrayList<>(good.claims());
@@ -196,7 +195,7 @@ public final class Rehearsals {
         good.leftOut());
   }
 
-  /** Returns a rehearsal that ended when the quorum did not form. */
+  /** Returns a rehearsal that ended because the quorum did not form. */
   public static Rehearsal unformed() {
     List<Span> spans = List.of(
         new Span("k-0", 0, 30_000, "starting"),
@@ -225,7 +224,7 @@ public final class Rehearsals {
         List.of());
   }
 
-  /** Returns a rehearsal of nothing at all. */
+  /** Returns a rehearsal with no pods, steps or predictions. */
   public static Rehearsal empty() {
     return new Rehearsal(
         "f.yaml",
@@ -240,7 +239,7 @@ public final class Rehearsals {
         List.of());
   }
 
-  /** Returns a rehearsal of which every text is foreign, and times are out of all order. */
+  /** Returns a rehearsal with hostile text in every field and inconsistent timestamps. */
   public static Rehearsal nasty() {
     String wide = "w".repeat(5000) + NASTY;
     return new Rehearsal(
@@ -296,7 +295,7 @@ public final class Rehearsals {
         List.of(NASTY, wide));
   }
 
-  /** Returns a rehearsal as large as they come: 12 pods, 60 partitions, ten minutes. */
+  /** Returns a very large rehearsal: 12 pods, 60 partitions and ten minutes. */
   public static Rehearsal large() {
     long end = 600_000;
     List<String> names =
@@ -454,7 +453,10 @@ public final class Rehearsals {
     return new Timeline(spans, leaders, partitions(), latencies(), marks());
   }
 
-  /** Reads absences: S stopped, K killed; when it goes, when it is started, when it is ready. */
+  /**
+   * Parses outages like {@code S100-200-300}: S (stopped) or K (killed), then the stop, start and
+   * ready times.
+   */
   private static void spans(List<Span> spans, String pod, long formed, String absences) {
     spans.add(new Span(pod, 0, formed, "starting"));
     long ready = formed;

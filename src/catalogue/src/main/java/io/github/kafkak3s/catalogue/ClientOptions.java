@@ -8,13 +8,15 @@ import java.util.TreeSet;
 import java.util.stream.Collectors;
 
 /**
- * The options of clients that no broker, topic or group has, with the clients:
- * {@code acks<TAB>producer}. Those of older releases stay.
+ * Builds the table of client-only config properties, with lines like {@code acks<TAB>producer}.
+ * Properties from older releases are kept.
  */
 final class ClientOptions {
   private ClientOptions() {}
 
-  /** Returns the lines of before with the options of the release on the class path. */
+  /**
+   * Merges the client properties of the release on the class path into the existing table lines.
+   */
   static String text(List<String> before, Set<String> serverNames) {
     SortedMap<String, Set<String>> clients = new TreeMap<>();
     for (String line : before) {

@@ -9,9 +9,8 @@ import org.apache.kafka.common.config.ConfigDef.ConfigKey;
 import org.apache.kafka.common.config.ConfigException;
 
 /**
- * Writes what one of Kafka's validators accepts as one word of the catalogue's small language; the
- * reader's side and the language's description are in the plugin,
- * {@code io.github.kafkak3s.core.kafka.Constraint}.
+ * Converts a Kafka config validator to a constraint expression for the catalogue. The syntax is
+ * documented and parsed in the plugin's {@code io.github.kafkak3s.core.kafka.Constraint}.
  */
 final class Constraint {
   private static final Pattern PLAIN = Pattern.compile("[\\w.-]+");
@@ -19,7 +18,7 @@ final class Constraint {
 
   private Constraint() {}
 
-  /** Returns the word, empty where every text of the option's type is accepted. */
+  /** Returns the constraint expression, or an empty string if any value of the type is valid. */
   static String of(ConfigKey key) {
     ConfigDef.Validator validator = key.validator;
     if (validator == null) {
@@ -52,7 +51,7 @@ final class Constraint {
     Class<?> type = validator.getClass();
     Object choice = KafkaDefinitions.field(type, validator, "validString");
     String choices = join(choices(choice));
-    boolean strict = // since 4.2 a list has no empty entries
+    boolean strict = // since 4.2, lists reject empty entries
         List.of(type.getDeclaredFields()).stream()
             .anyMatch(field -> field.getName().equals("isEmptyAllowed"));
     if (!strict) {
@@ -81,10 +80,7 @@ final class Constraint {
     return (min == null ? "" : min) + ".." + (max == null ? "" : max);
   }
 
-  /**
-   * A validator that is code, not data: asked number by number, so that only whole intervals can
-   * come out.
-   */
+  /** Derives the accepted integer ranges of a custom validator by testing values one by one. */
   private static String probed(ConfigKey key) {
     if (key.type != ConfigDef.Type.INT && key.type != ConfigDef.Type.LONG) {
       throw new IllegalStateException(

@@ -11,20 +11,20 @@ import org.apache.kafka.common.config.ConfigDef;
 import org.apache.kafka.common.config.ConfigDef.ConfigKey;
 
 /**
- * Writes the options of the Kafka release on the class path into the table of all releases.
+ * Adds the config properties of the Kafka release on the class path to the table of all releases.
  *
- * <p>One line for each definition of an option, fields parted by tabs: kind ({@code b}roker,
- * {@code t}opic, {@code g}roup), name, type, default ({@code =text}, {@code -} for none), constraint,
- * and for topic options the broker option that gives the default. {@link OptionTable} adds the
- * releases.
+ * <p>Each line defines one property with these tab-separated fields: kind ({@code b} for broker,
+ * {@code t} for topic, {@code g} for group), name, type, default ({@code =text}, or {@code -} for
+ * none), constraint, and for topic properties the broker property that supplies the default. {@link
+ * OptionTable} appends the releases.
  */
 public final class ExtractOptions {
   private ExtractOptions() {}
 
   /**
-   * Writes.
+   * Updates {@code options.tsv} and {@code client-options.tsv}.
    *
-   * @param arguments the release, and the directory of the data files
+   * @param arguments the Kafka release and the directory of the data files
    */
   public static void main(String[] arguments) throws IOException {
     Path directory = Path.of(arguments[1]);
@@ -34,7 +34,7 @@ public final class ExtractOptions {
     Files.writeString(clients, ClientOptions.text(Files.readAllLines(clients), table.names()));
   }
 
-  /** Returns the table of a directory with the options of the release on the class path. */
+  /** Reads the table from a directory and updates it with the release on the class path. */
   static OptionTable options(Path directory, String release) throws IOException {
     OptionTable table = new OptionTable(Files.readAllLines(directory.resolve("options.tsv")));
     table.put(release, definitions());

@@ -10,24 +10,24 @@ import org.apache.kafka.clients.producer.ProducerConfig;
 import org.apache.kafka.common.config.ConfigDef;
 
 /**
- * The definitions of the Kafka release on the class path. They moved between classes over the
- * releases, so they are looked up by name; each lookup says which releases it is for.
+ * Reads the config definitions of the Kafka release on the class path. It uses reflection, because
+ * the definitions have moved between classes across releases.
  */
 final class KafkaDefinitions {
   private KafkaDefinitions() {}
 
-  /** Returns the broker's definition, which controllers share. */
+  /** Returns the broker config definition, which controllers also use. */
   static ConfigDef broker() {
     return (ConfigDef) field("org.apache.kafka.server.config.AbstractKafkaConfig", "CONFIG_DEF");
   }
 
-  /** Returns the definition of a topic's options. */
+  /** Returns the topic config definition. */
   static ConfigDef topic() {
     return (ConfigDef)
         call("org.apache.kafka.storage.internals.log.LogConfig", "configDefCopy", null);
   }
 
-  /** Returns the definition of a group's options; empty in 3.9, where they are not in Java yet. */
+  /** Returns the group config definition; empty for Kafka 3.9, which lacks the class. */
   static Optional<ConfigDef> group() {
     String owner = "org.apache.kafka.coordinator.group.GroupConfig";
     if (!exists(owner)) {
@@ -38,7 +38,7 @@ final class KafkaDefinitions {
         (ConfigDef) (asMethod ? call(owner, "configDef", null) : field(owner, "CONFIG_DEF")));
   }
 
-  /** Returns the definitions of clients by client. */
+  /** Returns the config definitions of the admin client, consumer and producer, by client name. */
   static Map<String, ConfigDef> clients() {
     Map<String, ConfigDef> clients = new LinkedHashMap<>();
     clients.put("admin", AdminClientConfig.configDef());
@@ -47,7 +47,7 @@ final class KafkaDefinitions {
     return clients;
   }
 
-  /** Returns the broker option that gives the default of a topic option, by topic option. */
+  /** Maps each topic property to the broker property that supplies its default. */
   @SuppressWarnings("unchecked")
   static Map<String, String> brokerNames() {
     return (Map<String, String>)
@@ -60,30 +60,29 @@ final class KafkaDefinitions {
   }
 
   /**
-   * Returns the metadata versions of this release from oldest to newest, those still in the making
-   * included.
+   * Returns this release's metadata versions from oldest to newest, including unstable versions.
    */
   static List<?> metadataVersionsByAge() {
     return List.of(type("org.apache.kafka.server.common.MetadataVersion").getEnumConstants());
   }
 
-  /** Returns every text that this release takes for a metadata version, short forms included. */
+  /**
+   * Returns every string that this release accepts as a metadata version, including short forms.
+   */
   static List<String> metadataVersions() {
     String owner = "org.apache.kafka.server.common.MetadataVersion";
     return ((Map<?, ?>) field(owner, "IBP_VERSIONS"))
         .keySet().stream().map(Object::toString).sorted().toList();
   }
 
-  /** Returns the level of the feature {@code metadata.version} in new clusters. */
+  /** Returns the {@code metadata.version} feature level of new clusters. */
   static int metadataLevel() {
     return ((Number) call(
             "org.apache.kafka.server.common.MetadataVersion", "featureLevel", metadataVersion()))
         .intValue();
   }
 
-  /**
-   * Returns the level of a feature in new clusters, 0 where the release does not know the feature.
-   */
+  /** Returns a feature's level in new clusters, or 0 if the release does not have the feature. */
   static int defaultFeatureLevel(String constant) {
     for (String owner : List.of(
         "org.apache.kafka.server.common.Feature", "org.apache.kafka.server.common.Features")) {
@@ -100,7 +99,7 @@ final class KafkaDefinitions {
     return 0;
   }
 
-  /** Tells whether the class path has a class. */
+  /** Returns whether a class is on the class path. */
   static boolean exists(String name) {
     try {
       type(name);
@@ -110,12 +109,12 @@ final class KafkaDefinitions {
     }
   }
 
-  /** Reads a field, private ones as well. */
+  /** Reads a static field, even if it is private. */
   static Object field(String owner, String name) {
     return field(type(owner), null, name);
   }
 
-  /** Reads a field of an object, private ones as well. */
+  /** Reads an instance field, even if it is private. */
   static Object field(Class<?> owner, Object target, String name) {
     try {
       var field = owner.getDeclaredField(name);

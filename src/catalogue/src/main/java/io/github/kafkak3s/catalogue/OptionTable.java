@@ -11,15 +11,16 @@ import java.util.TreeSet;
 import java.util.stream.Collectors;
 
 /**
- * The options of all releases of the catalogue. Its first line lists the releases. Each other line
- * is an option's definition and the releases that have it: nothing for all of them, else ranges
- * such as {@code 3.9.0..4.1.2,4.4.0..}, where an open end means the newest release.
+ * The table of config properties for all releases in the catalogue. The first line lists the
+ * releases. Each further line has a property definition and the releases that it applies to: empty
+ * for all releases, or ranges such as {@code 3.9.0..4.1.2,4.4.0..}. An open range includes the
+ * newest release.
  */
 final class OptionTable {
   private final SortedSet<Version> releases = new TreeSet<>();
   private final SortedMap<String, Set<Version>> definitions = new TreeMap<>();
 
-  /** Reads a table. */
+  /** Parses a table from its lines. */
   OptionTable(List<String> lines) {
     for (String release : lines.get(0).substring("# ".length()).split(" ")) {
       releases.add(Version.parse(release));
@@ -47,7 +48,7 @@ final class OptionTable {
     return covered;
   }
 
-  /** Puts the definitions of one release in the place of those that the table has for it. */
+  /** Replaces the definitions of one release. */
   void put(String version, List<String> newDefinitions) {
     Version release = Version.parse(version);
     releases.add(release);
@@ -58,7 +59,7 @@ final class OptionTable {
     definitions.values().removeIf(Set::isEmpty);
   }
 
-  /** Returns the names of all options. */
+  /** Returns the names of all config properties in the table. */
   Set<String> names() {
     return definitions.keySet().stream()
         .map(line -> line.split("\t")[1])

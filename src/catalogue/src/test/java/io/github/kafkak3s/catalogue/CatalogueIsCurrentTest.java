@@ -7,7 +7,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import org.junit.jupiter.api.Test;
 
-/** The committed tables hold what this release's own definitions say. */
+/** Tests that the committed tables match this Kafka release's config definitions. */
 class CatalogueIsCurrentTest {
   private final Path data = Path.of(System.getProperty("data"));
 

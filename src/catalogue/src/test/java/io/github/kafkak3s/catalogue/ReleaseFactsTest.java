@@ -16,7 +16,7 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 import org.junit.jupiter.api.Test;
 
-/** The release table says what this release's own classes say. */
+/** Tests that the plugin's release table matches this Kafka release's classes. */
 class ReleaseFactsTest {
   private final KafkaRelease release =
       KafkaReleases.find(System.getProperty("kafka")).orElseThrow();
@@ -36,8 +36,7 @@ class ReleaseFactsTest {
   }
 
   /**
-   * From the oldest that every release of the table takes to the newest that is meant for
-   * production.
+   * Valid versions range from 3.3-IV3, which all releases accept, to the latest production version.
    */
   @Test
   void formatsWithTheseMetadataVersionsOnly() {
@@ -65,7 +64,7 @@ class ReleaseFactsTest {
     assertEquals(release.has(Threshold.ELIGIBLE_LEADERS), level > 0);
   }
 
-  /** All but kraft.version, which is not raised in a cluster whose voters stand in its files. */
+  /** Excludes kraft.version, which stays at 0 in clusters with static voters. */
   @Test
   void newClustersHaveTheseFeatures() {
     SortedMap<String, Integer> levels = new TreeMap<>();
@@ -85,7 +84,9 @@ class ReleaseFactsTest {
     assertEquals(levels, MetadataVersions.features(release.metadataVersion()));
   }
 
-  /** The image's own wrapper writes log4j2.yaml by this class, and log4j.properties without it. */
+  /**
+   * The image's wrapper writes log4j2.yaml if this class exists, and log4j.properties otherwise.
+   */
   @Test
   void logsByItsLog4j() {
     String yaml = "/kafka/docker/Log4jConfiguration.class";

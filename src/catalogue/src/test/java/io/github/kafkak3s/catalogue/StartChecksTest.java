@@ -18,8 +18,8 @@ import kafka.server.KafkaConfig;
 import org.junit.jupiter.api.Test;
 
 /**
- * Changes one number of a sound node at a time, and asks Kafka and us: we refuse exactly what
- * {@code KafkaConfig} refuses, beyond what the option's own definition says.
+ * Varies one numeric property of a valid config at a time, and tests that the plugin's
+ * cross-property checks reject exactly the values that {@code KafkaConfig} rejects.
  */
 class StartChecksTest {
   private static final Map<String, String> SOUND = Map.of(
@@ -47,8 +47,8 @@ class StartChecksTest {
       Long.MAX_VALUE);
 
   /**
-   * Identity, which has rules of its own; the lag, which KK3018 judges; acks of offsets, which 4.0
-   * removed.
+   * Excluded properties: the IDs have their own rules, KK3018 checks the lag time, and Kafka 4.0
+   * removed the offsets acks setting.
    */
   private static final Set<String> ELSEWHERE = Set.of(
       "node.id", "broker.id", "replica.lag.time.max.ms", "offsets.commit.required.acks");

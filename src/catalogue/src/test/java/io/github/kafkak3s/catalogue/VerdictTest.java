@@ -19,9 +19,9 @@ import org.apache.kafka.common.config.ConfigDef.ConfigKey;
 import org.junit.jupiter.api.Test;
 
 /**
- * Asks Kafka and us about the same texts, for every option: we refuse exactly what Kafka refuses,
- * but for classes, which may come with the user's image, and for addresses, where 4.2 and later are
- * stricter than what we know.
+ * Tests that the plugin rejects exactly the values that Kafka rejects, for every config property.
+ * The plugin may be more lenient for class names, which can come from the user's image, and for
+ * addresses, which Kafka 4.2 and later validate more strictly.
  */
 class VerdictTest {
   private static final List<String> TEXTS = List.of(
@@ -133,7 +133,9 @@ class VerdictTest {
       "${",
       "${x}");
 
-  /** No names that a resolver would have to be asked for: up to 4.1 the validator resolves them. */
+  /**
+   * Test addresses that need no DNS lookup, because validators up to Kafka 4.1 resolve host names.
+   */
   private static final List<String> ADDRESSES = List.of(
       "0@localhost:9093",
       "0@127.0.0.1:9093,1@127.0.0.2:9093",

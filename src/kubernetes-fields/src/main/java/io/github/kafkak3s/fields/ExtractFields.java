@@ -14,14 +14,13 @@ import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 
-/** Writes the kinds that a Kafka deployment is made of, and the fields of each of their types. */
+/**
+ * Generates the list of Kubernetes kinds used in Kafka deployments and the fields of their types.
+ */
 public final class ExtractFields {
   private static final String MODELS = "io.kubernetes.client.openapi.models.";
 
-  /**
-   * The newest version of each kind; older ones of a kind are gone from every K3s that is
-   * supported.
-   */
+  /** The kinds by their newest API version. No supported K3s release serves the older versions. */
   private static final Map<String, List<String>> KINDS = new TreeMap<>(Map.of(
       "admissionregistration.k8s.io/v1",
       List.of("ValidatingAdmissionPolicy", "ValidatingAdmissionPolicyBinding"),
@@ -70,12 +69,12 @@ public final class ExtractFields {
 
   private ExtractFields() {}
 
-  /** Writes the file that the argument names. */
+  /** Writes the field list to the file given as the first argument. */
   public static void main(String[] arguments) throws IOException, ReflectiveOperationException {
     Files.writeString(Path.of(arguments[0]), text());
   }
 
-  /** Returns the text of the file. */
+  /** Returns the generated field list. */
   static String text() throws ReflectiveOperationException {
     return new ExtractFields().write();
   }

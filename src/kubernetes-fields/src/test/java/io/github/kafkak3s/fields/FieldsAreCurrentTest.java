@@ -7,7 +7,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import org.junit.jupiter.api.Test;
 
-/** The committed file is what the models say. */
+/** Tests that the committed field list matches the Kubernetes client's models. */
 class FieldsAreCurrentTest {
   @Test
   void fieldsAreKubernetes() throws IOException, ReflectiveOperationException {
