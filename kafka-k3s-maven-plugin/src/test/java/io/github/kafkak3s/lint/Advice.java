@@ -12,12 +12,13 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /**
- * Takes the advice of a finding: does to the text of manifests what its help says, where that is
- * one edit. Made for cases, in which a variable is one line or two.
+ * Applies a finding's help text to the manifest source, if the help describes a single edit.
+ * Supports only the test cases' layout, in which a variable takes one or two lines.
  */
 final class Advice {
   /**
-   * An edit of the lines of a file around the line of the finding, from 0; false where it fails.
+   * Edits a file's lines around the finding's 0-based line. Returns false if the edit does not
+   * apply.
    */
   private interface Edit {
     boolean edit(List<String> lines, int at, MatchResult help);
@@ -39,7 +40,9 @@ final class Advice {
 
   private Advice() {}
 
-  /** Returns the texts after the advice was taken; empty where it is more than one edit. */
+  /**
+   * Returns the files with the help applied, or empty if the help is not a supported single edit.
+   */
   static Optional<Map<String, String>> taken(Map<String, String> texts, Finding finding) {
     for (Map.Entry<Pattern, Edit> each : EDITS.entrySet()) {
       Matcher help = each.getKey().matcher(finding.help());
@@ -60,7 +63,10 @@ final class Advice {
     return Map.entry(Pattern.compile(help), edit);
   }
 
-  /** Writes options as the line of the finding does: in a properties file, or as variables. */
+  /**
+   * Sets properties in the style of the finding's line, either as properties file entries or as
+   * variables.
+   */
   private static boolean set(List<String> lines, int at, MatchResult help) {
     String near = lines.get(at);
     String indent = near.substring(0, near.length() - near.stripLeading().length());

@@ -21,21 +21,27 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestFactory;
 
 /**
- * An advice is tested by taking it: in each case of a rule, what the help of its finding says is
- * done to the manifests, as far as {@link Advice} and {@link FieldAdvice} can. The finding is then
- * gone, no error or warning has come, and nothing is open that was closed. One rule alone:
- * {@code -Dkafka-k3s.rule=KK7010}.
+ * Tests help texts by applying them to each rule's cases, as far as {@link Advice} and {@link
+ * FieldAdvice} can. Afterwards the finding must be gone, with no new error or warning and no new
+ * security exposure.
+ *
+ * <p>To test a single rule, run with {@code -Dkafka-k3s.rule=KK7010}.
  */
 class AdviceTest {
   private static final String ONLY = System.getProperty("kafka-k3s.rule", "");
 
-  /** Its objects could not be checked before: other findings may come. */
+  /**
+   * Objects with this finding cannot be checked further, so fixing it may reveal other findings.
+   */
   private static final String UNREAD = "KK1010";
 
-  /** An option that now exists, but that a running cluster reads only once. */
+  /** Expected after a fix adds min.insync.replicas, which a running cluster reads only once. */
   private static final String FROZEN = "KK3507";
 
-  /** Rules whose advice is taken in some case; one that is no more has lost its test. */
+  /**
+   * Rules whose help must be applied in at least one case. Guards against a reworded help silently
+   * losing its test.
+   */
   private static final List<String> TAKEN = List.of("""
       KK1003 KK1007 KK1009 KK1010 KK2113 KK2118 KK3003 KK3006 KK3008 KK3010 KK3011 KK3012 KK3013 \
       KK3020 KK3111 KK3502 KK3503 KK3504 KK3505 KK4001 KK4008 KK4010 KK4011 KK4017 KK5001 KK5002 \
@@ -84,7 +90,8 @@ class AdviceTest {
       return;
     }
     for (Finding finding : ruleCase.findings()) {
-      // Who follows the order of the console has mended the cause of a finding first.
+      // Skip findings that have a cause: the console lists the cause first, so users fix that
+      // first.
       if (finding.rule().id().equals(id) && finding.cause().isEmpty()) {
         taken(ruleCase.texts(), finding)
             .ifPresent(edited -> all.put(
@@ -110,7 +117,7 @@ class AdviceTest {
         messages(before, taken.finding()).size() - 1,
         left.size(),
         () ->
-            taken.finding().help() + " mends nothing:\n" + taken.after().texts().values());
+            taken.finding().help() + " does not fix the finding:\n" + taken.after().texts().values());
     List<Finding> come = new ArrayList<>(after);
     boolean isUnread = taken.finding().rule().id().equals(UNREAD);
     come.removeIf(finding ->
@@ -125,10 +132,13 @@ class AdviceTest {
     }
     Set<String> open = OpenDoors.of(taken.after());
     open.removeAll(OpenDoors.of(taken.before()));
-    assertEquals(Set.of(), open, () -> taken.finding().help() + " opens something");
+    assertEquals(Set.of(), open, () -> taken.finding().help() + " adds a security exposure");
   }
 
-  /** Returns the messages of findings that are the same as a given one. */
+  /**
+   * Returns the messages of the findings that have the same rule, pointer and message as the given
+   * finding.
+   */
   private static List<String> messages(List<Finding> findings, Finding given) {
     return findings.stream()
         .filter(finding -> finding.rule().equals(given.rule()))

@@ -12,8 +12,9 @@ import org.junit.jupiter.api.Test;
 import org.yaml.snakeyaml.Yaml;
 
 /**
- * The API server of Kubernetes 1.34.3 accepted these manifests, and rejected them after each of the
- * edits: a field that is gone, or that has another value.
+ * Compares lint with recorded results from a Kubernetes 1.34.3 API server. The server accepted the
+ * base manifests and rejected them after each listed edit, which removes a field or changes its
+ * value.
  */
 class ApiServerTest {
   private static final String MANIFESTS =

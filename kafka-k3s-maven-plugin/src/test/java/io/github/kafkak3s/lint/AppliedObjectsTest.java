@@ -25,9 +25,11 @@ import org.junit.jupiter.api.TestFactory;
 import org.junit.jupiter.api.io.TempDir;
 
 /**
- * Findings are about what is applied, not about files. {@code lint/applied.txt} holds trees of
- * files, which all have those at its start: {@code == <rules>: <name>}, then {@code @ <file>}
- * before each file. Markers, as in a {@link RuleCase}, give all errors and warnings of these rules.
+ * Tests that findings describe the objects that are applied, not the files as written.
+ *
+ * <p>{@code lint/applied.txt} starts with files that all cases share. Each case begins with {@code
+ * == <rules>: <name>} and has {@code @ <file>} before each file. Markers, as in a {@link RuleCase},
+ * list all expected errors and warnings of those rules.
  */
 class AppliedObjectsTest {
   @TestFactory
@@ -40,7 +42,10 @@ class AppliedObjectsTest {
     });
   }
 
-  /** The console hides the values in the lines of a Secret, also of a generated one. */
+  /**
+   * Asserts that findings in a {@code secretGenerator} are attributed to a Secret, so that the
+   * console masks their values.
+   */
   private static Finding masked(ObjectFinding found) {
     if (found.place().pointer().startsWith("/secretGenerator/")) {
       assertEquals(

@@ -22,7 +22,8 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /**
- * Findings about values of an overlay point at the line that has the value, or name the overlay.
+ * Tests that a finding about a value from a Kustomize overlay points at the line that sets the
+ * value, or names the overlay.
  */
 class BuiltValuesTest {
   private static final String LIVE = "overlays/live/kustomization.yaml";
@@ -64,7 +65,7 @@ class BuiltValuesTest {
           spec: {accessModes: [ReadWriteOnce], resources: {requests: {storage: 10Gi}}}
       """;
 
-  /** Written when findings pointed at the value that the base has. */
+  /** A baseline from an older version, in which findings pointed at the value in the base. */
   private static final String BASELINE = """
       46fbfca8a50a5e84de53032ae6273603 ./ KK2105 apps StatefulSet kafka /spec/replicas
       dd7a4ee564adfac0ad3185cd6c57a47b ./ KK7005 apps StatefulSet kafka

@@ -12,42 +12,48 @@ import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 
-/** Makes subjects of texts, and judges them one after the other. */
+/** Test helpers that build lint inputs from in-memory files and run rules on them. */
 public final class Bundles {
   static final OptionCatalogues CATALOGUES = new OptionCatalogues();
 
   private Bundles() {}
 
-  /** Reads one bundle of texts by file name. */
+  /** Parses a bundle from a map of file names to contents. */
   static LintInput of(Map<String, String> texts, LintContext intent) {
     return of("", texts, intent);
   }
 
-  /** Reads one bundle of texts by file name that stands in a directory. */
+  /**
+   * Parses a bundle from a map of file names to contents, as if the files were in the given
+   * directory.
+   */
   static LintInput of(String directory, Map<String, String> texts, LintContext intent) {
     Findings faults = new Findings();
     ManifestSet set = ManifestSet.of(new Bundle("bundle", new TreeMap<>(texts)), directory, faults);
     return new LintInput(ManifestModel.of(set, intent, CATALOGUES), faults.sorted());
   }
 
-  /** Returns some rules of the lint by their ids. */
+  /** Returns the lint rules with the given ids. */
   static List<ListedRule> rules(String... ids) {
     return ListedRule.all().stream()
         .filter(rule -> List.of(ids).contains(rule.rule().id()))
         .toList();
   }
 
-  /** Returns what rules find in a bundle. */
+  /** Runs the given rules on a bundle and returns their findings. */
   static List<ObjectFinding> check(Collection<ListedRule> rules, LintInput subject) {
     return new Linter(rules).check(subject, new ArrayList<>());
   }
 
-  /** Judges a bundle that nobody compiled. */
+  /** Lints a hand-written bundle and adds the results to the run. */
   public static void judge(LintRun run, LintInput subject, LintSettings settings) {
     judge(run, subject, settings, Origin.ITSELF);
   }
 
-  /** Judges a bundle; findings point at where its values come from. */
+  /**
+   * Lints a bundle and adds the results to the run. The origin maps findings back to their source
+   * files.
+   */
   public static void judge(LintRun run, LintInput subject, LintSettings settings, Origin origin) {
     BundleFindings found = run.check(subject, origin);
     run.add(found, settings);

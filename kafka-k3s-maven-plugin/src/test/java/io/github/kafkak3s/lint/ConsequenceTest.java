@@ -21,19 +21,22 @@ import org.junit.jupiter.api.DynamicTest;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestFactory;
 
-/** What is said to follow from something else ends with it. */
+/**
+ * Tests that a finding reported as the effect of another finding disappears when its cause is
+ * fixed.
+ */
 class ConsequenceTest {
   private static final String SET = "kafka-statefulset.yaml";
   private static final String ENV = "        env:\n";
 
   /**
-   * One change of the manifests that the project began with.
+   * An edit of the seed manifests that fixes one finding.
    *
-   * @param cause the rule whose finding it mends
-   * @param effects the other errors that end with it
-   * @param file the file that is changed
-   * @param from what is replaced
-   * @param to what takes its place
+   * @param cause the rule whose finding the edit fixes
+   * @param effects the rules whose errors disappear as a result
+   * @param file the file to edit
+   * @param from the text to replace
+   * @param to the replacement text
    */
   private record Mend(String cause, List<String> effects, String file, String from, String to) {}
 
@@ -91,7 +94,9 @@ class ConsequenceTest {
     assertEquals(new TreeSet<>(), left);
   }
 
-  /** Returns the rules that speak of errors, each with the one that it follows from. */
+  /**
+   * Maps each rule that reports an error to the rule that caused the error, or to an empty string.
+   */
   private static Map<String, String> errors(SortedMap<String, String> texts) throws IOException {
     return new RuleCase(texts, SeedCase.read().intent(), new TreeSet<>())
         .findings().stream()
@@ -100,7 +105,10 @@ class ConsequenceTest {
                 finding -> finding.rule().id(), Finding::cause, (one, other) -> one, TreeMap::new));
   }
 
-  /** An image without a fixed version outgrows the manifests: KRaft options are not forgotten. */
+  /**
+   * An unpinned image may move to a KRaft-only release. The missing KRaft settings must not be
+   * reported separately.
+   */
   @Test
   void aClusterInZooKeeperModeHasOneFindingAboutIt() throws IOException {
     String deployment = """

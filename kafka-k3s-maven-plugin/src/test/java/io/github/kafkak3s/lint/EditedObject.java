@@ -18,7 +18,10 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Collectors;
 
-/** The object of a manifest that a finding is in, as a tree that can be edited, and its place. */
+/**
+ * A mutable tree of the manifest object that contains a finding, together with the finding's path
+ * in that object.
+ */
 final class EditedObject {
   private final List<Object> documents = new ArrayList<>();
   private final Map<String, Object> object;
@@ -26,7 +29,10 @@ final class EditedObject {
 
   private record Step(Map<String, Object> map, Optional<ApiFields.Type> type) {}
 
-  /** Reads a file and looks for the object at a place; its last tokens may name no value yet. */
+  /**
+   * Parses a file and selects the object at a source location. The end of the location's pointer
+   * may refer to a value that does not exist yet.
+   */
   @SuppressWarnings("unchecked")
   EditedObject(String text, Place place) {
     Object found = Map.of();
@@ -51,13 +57,13 @@ final class EditedObject {
         : tree;
   }
 
-  /** Reads a value as it stands in a help. */
+  /** Parses a YAML value from a help text. */
   static Object value(String text) {
     return mutable(YamlTrees.inOrder(
         YamlReader.readOne("help", text, YamlLimits.MANIFESTS, new Findings()).orElseThrow()));
   }
 
-  /** Returns the text of the file with what was edited. */
+  /** Returns the text of the file, including the edits. */
   String text() {
     return documents.stream().map(YamlWriter::write).collect(Collectors.joining("---\n"));
   }
@@ -66,7 +72,7 @@ final class EditedObject {
     documents.add(mutable(document));
   }
 
-  /** Returns another object of the file. */
+  /** Returns the object of the given kind and name in the same file. */
   Map<String, Object> other(String kind, String name) {
     return documents.stream()
         .map(EditedObject::map)
@@ -76,7 +82,10 @@ final class EditedObject {
         .orElseThrow();
   }
 
-  /** Adds a copy of another object under another name, and returns its spec. */
+  /**
+   * Adds a copy of an object, with the suffix {@code -clients} in its name, and returns the copy's
+   * spec.
+   */
   Map<String, Object> copy(String kind, String name) {
     Map<String, Object> copy = map(mutable(other(kind, name)));
     below(copy, "metadata").put("name", name + "-clients");
@@ -94,7 +103,7 @@ final class EditedObject {
     return object;
   }
 
-  /** Returns the value at the place, its last token left out if {@code isParent}. */
+  /** Returns the value at the given JSON pointer tokens, or null if there is none. */
   private Object at(List<String> tokens) {
     Object value = object;
     for (String token : tokens) {
@@ -105,7 +114,7 @@ final class EditedObject {
     return value;
   }
 
-  /** Replaces the value at the place. */
+  /** Replaces the value at the finding's location. */
   @SuppressWarnings("unchecked")
   boolean replace(Object value) {
     if (path.isEmpty()) {
@@ -121,7 +130,7 @@ final class EditedObject {
     return parent != null;
   }
 
-  /** Takes the value at the place away. */
+  /** Removes the value at the finding's location. */
   boolean remove() {
     if (path.isEmpty()) {
       return documents.remove(object);
@@ -134,8 +143,8 @@ final class EditedObject {
   }
 
   /**
-   * Returns the map that has a field or may have it, as Kubernetes declares it: the nearest one
-   * above the place, or the first below it.
+   * Returns the map that has a field, or may have it according to the Kubernetes schema. Searches
+   * the ancestors of the finding's location first, nearest first, and then their descendants.
    */
   Optional<Map<String, Object>> holder(String field) {
     List<Step> above = above();
@@ -189,7 +198,7 @@ final class EditedObject {
     return steps;
   }
 
-  /** Returns the map below a key, or the first one of a list there. */
+  /** Returns the step into a field's value, or empty if the value is not a map. */
   private static Optional<Step> next(Step step, String name, Object value) {
     Optional<ApiFields.Type> type = step.type().map(each -> each.field(name));
     return value instanceof Map ? Optional.of(new Step(map(value), type)) : Optional.empty();
@@ -200,7 +209,7 @@ final class EditedObject {
     return (Map<String, Object>) value;
   }
 
-  /** Returns the map below some keys, made where it is missing. */
+  /** Returns the nested map at the given keys, creating missing maps. */
   static Map<String, Object> below(Map<String, Object> map, String... keys) {
     Map<String, Object> last = map;
     for (String key : keys) {
@@ -209,7 +218,7 @@ final class EditedObject {
     return last;
   }
 
-  /** Returns the pod template of a workload; the object itself where it is a pod. */
+  /** Returns the pod template of a workload, or the object itself if it is a Pod. */
   Map<String, Object> pod() {
     return object.get("kind").equals("Pod")
         ? object
@@ -218,7 +227,10 @@ final class EditedObject {
             : below(object, "spec", "template");
   }
 
-  /** Returns the containers of the pod, the one at the place alone if it is in one. */
+  /**
+   * Returns the container that the finding is in, or all containers of the pod if the finding is
+   * elsewhere.
+   */
   List<Map<String, Object>> containers() {
     List<String> templated =
         object.get("kind").equals("Pod") ? List.of("spec") : List.of("spec", "template", "spec");

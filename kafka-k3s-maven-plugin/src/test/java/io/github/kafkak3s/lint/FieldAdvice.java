@@ -16,13 +16,14 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /**
- * Takes advice that names a field, a variable or an object of Kubernetes; the first one of several.
+ * Applies a help text that names a Kubernetes field, variable or object. If the help offers
+ * alternatives, applies the first.
  */
 final class FieldAdvice {
   private static final String END =
       "(?=$|[;:] |,? or |, (?:and|half) | once | when | if | in the | instead | from )";
 
-  /** An edit of the object that a finding is in; false where it cannot be made there. */
+  /** Edits the object that contains a finding. Returns false if the edit does not apply. */
   private interface Edit {
     boolean edit(EditedObject object, MatchResult help);
   }
@@ -110,7 +111,9 @@ final class FieldAdvice {
 
   private FieldAdvice() {}
 
-  /** Returns the texts after the advice was taken; empty where it is more than one edit. */
+  /**
+   * Returns the files with the help applied, or empty if the help is not a supported single edit.
+   */
   static Optional<Map<String, String>> taken(Map<String, String> texts, Finding finding) {
     String text = texts.get(finding.place().file());
     if (text == null || !finding.place().file().matches(".*\\.ya?ml")) {
@@ -145,7 +148,7 @@ final class FieldAdvice {
 
   private static boolean variable(EditedObject object, MatchResult help) {
     if (object.text().contains(help.group(1) + "=")) {
-      return false; // A command sets it.
+      return false; // A command sets the variable.
     }
     for (Map<String, Object> container : object.containers()) {
       List<Object> env = env(container);
@@ -201,7 +204,7 @@ final class FieldAdvice {
 
   private static boolean antiAffinity(EditedObject object, MatchResult help) {
     if (object.workloads() > 1) {
-      return false; // Its selector would have to be that of all of them.
+      return false; // The selector would have to match all workloads.
     }
     below(object.pod(), "spec", "affinity")
         .put(

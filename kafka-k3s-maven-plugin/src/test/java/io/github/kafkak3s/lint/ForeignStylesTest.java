@@ -20,9 +20,9 @@ import org.junit.jupiter.api.DynamicTest;
 import org.junit.jupiter.api.TestFactory;
 
 /**
- * Manifests in the manner of those that people publish, below {@code lint/foreign}, and what the
- * lint says of them: {@code <name>.txt} beside each directory. A new line is read and judged before
- * it is committed.
+ * Golden tests for manifests in common third-party styles. The findings for each directory under
+ * {@code lint/foreign} must match {@code <name>.txt} next to it. Review every new line before you
+ * commit it.
  */
 class ForeignStylesTest {
   private static final String GROUP = "lint/foreign";

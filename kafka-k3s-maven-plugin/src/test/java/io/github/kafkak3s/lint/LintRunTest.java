@@ -30,7 +30,9 @@ import java.util.Set;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** What is left of what the rules find: suppressions, decisions, the baseline, counts. */
+/**
+ * Tests how a lint run filters and counts findings: suppressions, rule overrides and the baseline.
+ */
 class LintRunTest {
   private static final LocalDate TODAY = LocalDate.of(2027, 1, 31);
   private static final String BROKER = """
@@ -48,7 +50,7 @@ class LintRunTest {
               volumeMounts: [{name: data, mountPath: /tmp}]
       """;
 
-  /** In what kafka.yaml compiles to, an image without a version is an error. */
+  /** The context of a generated bundle, in which an unpinned image is an error. */
   private static final LintContext OURS = new LintContext(
       Optional.empty(),
       Optional.empty(),
@@ -306,8 +308,8 @@ class LintRunTest {
     LintReport report = lint(tagged, ignoredInfos, Baseline.none());
     assertEquals(List.of(grace), shown(report));
     assertEquals(0, report.counts().get(INFO));
-    assertEquals(2, lint(BROKER, ignoredInfos, Baseline.none()).total(), "an error is no info");
-    // Who has decided about one earlier is not told that it was in vain.
+    assertEquals(2, lint(BROKER, ignoredInfos, Baseline.none()).total(), "errors are never ignored as infos");
+    // An existing suppression of an ignored info is not reported as unused.
     String suppressed = tagged.replace(":4.3.1", ":4.3.1 # kafka-k3s:ignore KK9001 a test bed");
     assertEquals(List.of(grace), shown(lint(suppressed, ignoredInfos, Baseline.none())));
     LintRun before = run(Baseline.none(), true);

@@ -17,7 +17,7 @@ import java.util.function.Consumer;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
-/** How findings of rules are settled with each other. */
+/** Tests how the linter merges, orders and links the findings of different rules. */
 class LinterTest {
   private static final String TEXT = """
       apiVersion: v1
@@ -34,7 +34,7 @@ class LinterTest {
         a: 1
       """;
 
-  /** A rule that reports what it is told to. */
+  /** A stub rule that reports the findings that a test supplies. */
   private record Told(
       Rule rule,
       boolean isPerValue,

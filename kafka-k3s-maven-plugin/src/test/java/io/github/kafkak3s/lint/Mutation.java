@@ -12,9 +12,8 @@ import java.util.TreeMap;
 import java.util.TreeSet;
 
 /**
- * A bundle that is told by what differs from another one. A file {@code lint/cases/<ID>.txt} holds
- * those of one rule:
- *
+ * A test bundle that is defined as a set of edits to another bundle. The file {@code
+ * lint/cases/<ID>.txt} holds the mutations of one rule:
  * <pre>
  * == environment: the id is a constant
  * nodes=servers=1,agents=2
@@ -26,23 +25,24 @@ import java.util.TreeSet;
  * +  value: "1"
  * </pre>
  *
- * <p>Before the name stands the base, a {@link MutationBase} or a bundle further up in the file;
- * where it is left out, it is that of the bundle above. Lines below {@code @ <file>} are
- * {@link LineEdits} of that file, which may be a new one; {@code @- <file>} takes it away. Those
- * before the first {@code @} are for {@code kafka.yaml}. Markers say which findings are expected,
- * as in a {@link RuleCase}. Other lines below the name are as those of an
- * {@code intent.properties}, and hold instead of the base's own.
+ * <p>The heading names the base, which is a {@link MutationBase} or an earlier bundle in the file,
+ * and then the mutation. If the base is omitted, the previous mutation's base is used.
  *
- * @param rule the id of the rule that it is about
- * @param name what it does
- * @param base the name of the other bundle
- * @param intent what the bundle is for where that is not what the base's is for, as in a
- *     {@link RuleCase}, with markers
- * @param edits what differs, by file; null for a file that goes
+ * <p>Lines after {@code @ <file>} are {@link LineEdits} of that file, which may be new, and {@code
+ * @- <file>} deletes a file. Edits before the first {@code @} apply to {@code kafka.yaml}. Markers
+ * list the expected findings, as in a {@link RuleCase}. All other lines are {@code
+ * intent.properties} settings that override the base's settings.
+ *
+ * @param rule the id of the rule under test
+ * @param name the description of the mutation
+ * @param base the name of the base bundle
+ * @param intent the lint context settings that differ from the base, with markers, as in a {@link
+ * RuleCase}
+ * @param edits the edits by file name, with null for a deleted file
  */
 record Mutation(
     String rule, String name, String base, String intent, Map<String, List<String>> edits) {
-  /** Reads those of one rule. */
+  /** Reads the mutations of one rule from its case file. */
   static List<Mutation> read(Path file) throws IOException {
     String rule = file.getFileName().toString().replace(".txt", "");
     List<Mutation> mutations = new ArrayList<>();
@@ -76,13 +76,15 @@ record Mutation(
     return new Mutation(rule, name, base, intent.toString(), edits);
   }
 
-  /** Returns the base, for what this bundle is for. */
+  /** Returns the base bundle with this mutation's lint context applied. */
   MutationBase placed(MutationBase good) throws IOException {
     return new MutationBase(
         good.texts(), RuleCase.intent(RuleCase.bareIntent(intent, new TreeSet<>()), good.intent()));
   }
 
-  /** Returns this bundle with what its markers say. */
+  /**
+   * Applies the edits to the base bundle and returns the resulting case with its expected findings.
+   */
   RuleCase spoilt(MutationBase placed) {
     SortedMap<String, String> texts = new TreeMap<>(placed.texts());
     edits.forEach((file, lines) -> texts.compute(

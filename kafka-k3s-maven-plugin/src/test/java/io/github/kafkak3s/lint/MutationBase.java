@@ -14,12 +14,12 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 
 /**
- * A bundle to edit: one of the {@link GoodBundles}, with {@code intent.properties} as in a
- * {@link RuleCase}; a file {@code lint/bases/<name>.yaml}, a short one for cases of a single rule,
- * which is called {@code kafka.yaml} there; or a golden bundle.
+ * A base bundle for mutations. It comes from one of three sources: the {@link GoodBundles}, with
+ * {@code intent.properties} as in a {@link RuleCase}; a short file {@code lint/bases/<name>.yaml}
+ * for single-rule cases, which is loaded as {@code kafka.yaml}; or a golden bundle.
  *
  * @param texts the manifests by file name
- * @param intent what the bundle is for
+ * @param intent the lint context, such as the target nodes
  */
 record MutationBase(SortedMap<String, String> texts, LintContext intent) {
   private static final String SOURCE = "kafka.yaml";
@@ -50,7 +50,7 @@ record MutationBase(SortedMap<String, String> texts, LintContext intent) {
         .files();
   }
 
-  /** Returns what the lint says of the texts where they stand in for this bundle's own. */
+  /** Lints the given manifests in this bundle's context. */
   List<ObjectFinding> judge(SortedMap<String, String> others) {
     return Bundles.check(ListedRule.all(), Bundles.of(others, intent));
   }

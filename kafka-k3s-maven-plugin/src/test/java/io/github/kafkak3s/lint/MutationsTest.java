@@ -21,14 +21,18 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestFactory;
 
 /**
- * Good bundles have no error, and no warnings but those that are listed here; a {@link Mutation}
- * brings exactly the findings that it says. Those of one rule alone:
- * {@code -Dkafka-k3s.rule=KK2101}.
+ * Tests that good bundles have no errors and only the warnings listed here, and that each {@link
+ * Mutation} adds exactly its marked findings.
+ *
+ * <p>To test a single rule, run with {@code -Dkafka-k3s.rule=KK2101}.
  */
 class MutationsTest {
   private static final String ONLY = System.getProperty("kafka-k3s.rule", "");
 
-  /** What the good bundles are warned of: what is left open on purpose, to be spoilt elsewhere. */
+  /**
+   * The expected warnings of each good bundle. These gaps are deliberate, so that mutations can
+   * build on them.
+   */
   private static final Map<String, List<String>> ACCEPTED = Map.of(
       "combined", List.of("KK3507", "KK8001"),
       "command", List.of("KK2116"),
@@ -79,7 +83,8 @@ class MutationsTest {
         "no marker of " + mutation.rule());
     List<ObjectFinding> come = new ArrayList<>(base.judge(spoilt.texts()));
     List<ObjectFinding> given = new ArrayList<>(before);
-    // What is inserted moves pointers behind it, so the same place goes first.
+    // Insertions shift later JSON pointers, so match by exact location first and then by identity
+    // alone.
     remove(given, come, hit -> identity(hit) + Fingerprint.pointer(hit) + hit.about());
     remove(given, come, MutationsTest::identity);
     assertEquals(
@@ -107,14 +112,16 @@ class MutationsTest {
     });
   }
 
-  /** One mistake in a good bundle with all that comes of it, and one more of any form. */
+  /**
+   * Every error or warning rule needs at least two cases, including one mutation of a good bundle.
+   */
   @Test
   void everyErrorAndWarningIsExpectedInSeveralCases() throws IOException {
     Map<String, Set<String>> mutations = new TreeMap<>();
     for (Mutation mutation : RuleCases.mutations()) {
       boolean isNew =
           mutations.computeIfAbsent(mutation.rule(), rule -> new TreeSet<>()).add(mutation.name());
-      assertTrue(isNew, mutation.rule() + " has two that are called " + mutation.name());
+      assertTrue(isNew, mutation.rule() + " has two mutations named " + mutation.name());
     }
     Set<String> few = new TreeSet<>();
     for (ListedRule each : ListedRule.all()) {
@@ -128,6 +135,6 @@ class MutationsTest {
         few.add(id);
       }
     }
-    assertEquals(Set.of(), few, "expected in one case, or in no good bundle");
+    assertEquals(Set.of(), few, "rules with only one case, or with no mutation of a good bundle");
   }
 }

@@ -11,7 +11,9 @@ import java.util.TreeMap;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/** KK7005 says what stops when nodes are drained: by the roles of the pods, and where they run. */
+/**
+ * Tests that the consequence of KK7005 matches the roles and the placement of the unprotected pods.
+ */
 class NoDisruptionBudgetTest {
   private static final Map<String, String> EVICTED = Map.of(
       "together", "kubectl drain can evict several pods at once: ",

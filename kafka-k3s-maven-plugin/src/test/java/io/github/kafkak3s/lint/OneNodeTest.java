@@ -18,8 +18,8 @@ import org.junit.jupiter.api.DynamicTest;
 import org.junit.jupiter.api.TestFactory;
 
 /**
- * What a user with one Kafka for tests reads about manifests written by hand: the marked fault
- * first, and little else. {@code lint/one-node.txt} is written as a {@link Mutation}.
+ * Tests the console output for hand-written, single-node test clusters: the marked error comes
+ * first, with few other findings. {@code lint/one-node.txt} uses the {@link Mutation} format.
  */
 class OneNodeTest {
   private static final int MAX_SHOWN = 3;

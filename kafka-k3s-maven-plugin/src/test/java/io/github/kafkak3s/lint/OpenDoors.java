@@ -7,7 +7,10 @@ import io.github.kafkak3s.manifests.objects.Service;
 import java.util.Set;
 import java.util.TreeSet;
 
-/** What somebody could use to get into a cluster: a mended bundle has nothing more of it. */
+/**
+ * Lists the security exposures of a bundle, such as plaintext listeners. Applying a help text must
+ * not add any.
+ */
 final class OpenDoors {
   private OpenDoors() {}
 

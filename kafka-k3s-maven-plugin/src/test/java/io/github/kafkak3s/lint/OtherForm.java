@@ -10,11 +10,11 @@ import java.util.List;
 import java.util.Map;
 import java.util.stream.Collectors;
 
-/** Writes a document with the same meaning in forms that other people prefer. */
+/** Rewrites a YAML document in other common styles without changing its meaning. */
 final class OtherForm {
   private OtherForm() {}
 
-  /** Returns it as a tree of maps in the order of the file. */
+  /** Converts a document to a tree of maps and lists, preserving key order. */
   static Object tree(YamlNode node) {
     if (node instanceof YamlMap map) {
       Map<String, Object> tree = new LinkedHashMap<>();
@@ -26,7 +26,7 @@ final class OtherForm {
         : YamlTrees.of(node);
   }
 
-  /** Returns it on one line in flow style, every text in single or double quotes. */
+  /** Writes a document on one line in flow style, with every string quoted. */
   static String flow(YamlNode node) {
     if (node instanceof YamlMap map) {
       return map.entries().stream()
@@ -39,7 +39,10 @@ final class OtherForm {
     return scalar((YamlScalar) node);
   }
 
-  /** Returns it in block style, every level four to the right, lists too, texts in quotes. */
+  /**
+   * Writes a document in block style, with four-space indentation (also for lists) and quoted
+   * strings.
+   */
   static String wide(YamlNode node) {
     StringBuilder out = new StringBuilder();
     wide(node, "", out);

@@ -25,7 +25,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** The lint rejects the kustomizations that {@code kubectl kustomize} rejects, and no others. */
+/** Tests that lint rejects exactly the kustomizations that {@code kubectl kustomize} rejects. */
 @Tag("slow")
 class RandomKustomizationsTest {
   private static final String OBJECTS = """
@@ -56,7 +56,7 @@ class RandomKustomizationsTest {
       roleRef: {apiGroup: rbac.authorization.k8s.io, kind: ClusterRole, name: view}
       """;
 
-  /** What an overlay may say besides; right, or a mistake of users. */
+  /** Extra lines for the overlay, both valid entries and typical mistakes. */
   private static final List<String> SAID = List.of(
       "patches: [{path: more.yaml}]",
       "patchesStrategicMerge: [more.yaml]",
@@ -90,7 +90,7 @@ class RandomKustomizationsTest {
 
   private static final int INPUTS = 2 * SAID.size();
 
-  /** Makes one overlay with its base. */
+  /** Generates a random overlay and its base. */
   private record Input(int seed, Random random) {
     String one(String... choices) {
       return choices[random.nextInt(choices.length)];

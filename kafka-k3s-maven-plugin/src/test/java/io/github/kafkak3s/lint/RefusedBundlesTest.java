@@ -14,9 +14,9 @@ import java.util.TreeMap;
 import org.junit.jupiter.api.Test;
 
 /**
- * What is only a warning for manifests that were written by hand stays an error in what kafka.yaml
- * compiles to: {@code lint/refused.txt} names cases of each rule that {@code generate} refuses.
- * None of them may be accepted; new ones need no line.
+ * Tests that findings that are only warnings in hand-written manifests remain errors in generated
+ * bundles. {@code lint/refused.txt} lists cases that {@code generate} must keep rejecting; new
+ * cases do not have to be added.
  */
 class RefusedBundlesTest {
   @Test

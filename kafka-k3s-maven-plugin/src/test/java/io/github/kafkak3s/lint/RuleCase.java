@@ -23,22 +23,25 @@ import java.util.TreeSet;
 import java.util.stream.Stream;
 
 /**
- * A directory of manifests in which markers say what is expected: {@code # expect: KK3101}, or
- * {@code # expect: KK3101 info, KK2102}, at the end of the offending line. The markers are cut off
- * before anything is read, so that they can stand in blocks and in JSON. What the bundle cannot say
- * stands in {@code intent.properties}: {@code nodes=servers=1,agents=2} or {@code hosts=one server
- * zone=a arch=arm64 cpu=4 memory=8Gi tainted, two}, {@code kubernetes=1.35},
- * {@code loadBalancer=none}, {@code ours=true}, and guarantees such as
- * {@code guarantee.writes.nodeFailures=1}, each at its own line.
+ * A set of manifests with markers for the expected findings.
+ *
+ * <p>A marker such as {@code # expect: KK3101} or {@code # expect: KK3101 info, KK2102} goes at the
+ * end of the offending line. Markers are stripped before parsing, so they also work in block
+ * scalars and JSON.
+ *
+ * <p>{@code intent.properties} holds the lint context, one setting per line: {@code
+ * nodes=servers=1,agents=2} or {@code hosts=one server zone=a arch=arm64 cpu=4 memory=8Gi tainted,
+ * two}, {@code kubernetes=1.35}, {@code loadBalancer=none}, {@code ours=true}, and guarantees such
+ * as {@code guarantee.writes.nodeFailures=1}.
  *
  * @param texts the manifests without markers
- * @param intent what the bundle is for
- * @param expected the marked findings, as {@link #shown} shows them
+ * @param intent the lint context
+ * @param expected the marked findings, in the format of {@link #shown}
  */
 record RuleCase(SortedMap<String, String> texts, LintContext intent, SortedSet<String> expected) {
   private static final String INTENT = "intent.properties";
 
-  /** Reads the files of a directory, {@code intent.properties} among them. */
+  /** Creates a case from a directory's files, which may include {@code intent.properties}. */
   static RuleCase read(SortedMap<String, String> files) throws IOException {
     SortedMap<String, String> texts = new TreeMap<>(files);
     SortedSet<String> expected = new TreeSet<>();
@@ -46,7 +49,7 @@ record RuleCase(SortedMap<String, String> texts, LintContext intent, SortedSet<S
     return of(texts, intent(said, LintContext.NONE), expected);
   }
 
-  /** Takes the markers out of texts. */
+  /** Creates a case by extracting the markers from the given files. */
   static RuleCase of(SortedMap<String, String> texts, LintContext intent) {
     return of(texts, intent, new TreeSet<>());
   }
@@ -58,7 +61,7 @@ record RuleCase(SortedMap<String, String> texts, LintContext intent, SortedSet<S
     return new RuleCase(bare, intent, expected);
   }
 
-  /** Reads what a bundle is for; what the text does not say is as given. */
+  /** Parses a lint context. Settings that the text omits are taken from the given context. */
   static LintContext intent(String text, LintContext given) throws IOException {
     if (text.isEmpty()) {
       return given;
@@ -81,12 +84,16 @@ record RuleCase(SortedMap<String, String> texts, LintContext intent, SortedSet<S
         Optional.empty());
   }
 
-  /** Takes the markers out of the text that says what a bundle is for. */
+  /**
+   * Strips the markers from {@code intent.properties} text and adds them to the expected findings.
+   */
   static String bareIntent(String text, SortedSet<String> expected) {
     return bare(INTENT, text, expected);
   }
 
-  /** Reads hosts one by one: {@code one server zone=a arch=arm64 cpu=4 memory=8Gi tainted, two}. */
+  /**
+   * Parses a host list such as {@code one server zone=a arch=arm64 cpu=4 memory=8Gi tainted, two}.
+   */
   static List<KubernetesNode> hosts(String text) {
     return Stream.of(text.split(",")).map(RuleCase::host).toList();
   }
@@ -153,14 +160,17 @@ record RuleCase(SortedMap<String, String> texts, LintContext intent, SortedSet<S
     return mark + " " + severity.label();
   }
 
-  /** Returns every finding of the rules that are on. */
+  /** Runs all rules on the case and returns their findings. */
   List<Finding> findings() {
     return Bundles.check(ListedRule.all(), Bundles.of(texts, intent)).stream()
         .map(ObjectFinding::finding)
         .toList();
   }
 
-  /** Returns a finding as expected ones are written: {@code file:line rule severity}. */
+  /**
+   * Formats a finding as {@code file:line rule severity}, for comparison with the expected
+   * findings.
+   */
   static String shown(Finding finding) {
     return "%s:%s %s %s"
         .formatted(

@@ -14,12 +14,12 @@ import java.util.TreeMap;
 import java.util.stream.Stream;
 
 /**
- * The cases of each rule. Most are told by what differs from another bundle, in
- * {@code lint/cases/<ID>.txt}: see {@link Mutation}. One that is a set of files of its own is a
- * directory {@code lint/cases/<ID>/<name>}.
+ * Loads the test cases of each rule. Most are written as a {@link Mutation} of another bundle, in
+ * {@code lint/cases/<ID>.txt}. A case with its own files is a directory {@code
+ * lint/cases/<ID>/<name>}.
  *
- * <p>{@code bad-…} and {@code good-…} are about this rule alone; any other name is a mistake in a
- * good bundle, with every finding that comes with it.
+ * <p>Cases named {@code bad-…} and {@code good-…} test only that rule. Any other case introduces a
+ * mistake into a good bundle and lists every resulting finding.
  */
 public final class RuleCases {
   private static final String GROUP = "lint/cases";
@@ -38,7 +38,7 @@ public final class RuleCases {
     }
   }
 
-  /** Returns the cases {@code bad-…} and {@code good-…} of a rule by their names. */
+  /** Returns the {@code bad-…} and {@code good-…} cases of a rule, by name. */
   static SortedMap<String, RuleCase> of(String id) throws IOException {
     SortedMap<String, RuleCase> cases = new TreeMap<>();
     Map<String, MutationBase> bases = new HashMap<>();
@@ -61,7 +61,7 @@ public final class RuleCases {
     return cases;
   }
 
-  /** Returns the mistakes in good bundles of all rules. */
+  /** Returns the mutations of good bundles, for all rules. */
   static List<Mutation> mutations() throws IOException {
     List<Mutation> mutations = new ArrayList<>();
     for (String id : ids()) {
@@ -70,7 +70,7 @@ public final class RuleCases {
     return mutations;
   }
 
-  /** Returns the manifests of all {@code bad-…} and {@code good-…} by file name. */
+  /** Returns the manifests of every {@code bad-…} and {@code good-…} case, by file name. */
   public static List<SortedMap<String, String>> texts() throws IOException {
     List<SortedMap<String, String>> texts = new ArrayList<>();
     for (String id : ids()) {

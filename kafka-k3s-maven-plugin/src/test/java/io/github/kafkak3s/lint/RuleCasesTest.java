@@ -14,9 +14,11 @@ import org.junit.jupiter.api.DynamicTest;
 import org.junit.jupiter.api.TestFactory;
 
 /**
- * The {@link RuleCases} of each rule: in one called {@code bad-…} the rule speaks exactly where
- * {@link RuleCase} markers say, in {@code good-…} not at all. Other rules may say what they like,
- * unless a marker names them. One rule alone: {@code -Dkafka-k3s.rule=KK3101}.
+ * Runs the {@link RuleCases} of each rule. In a {@code bad-…} case the rule must report exactly the
+ * {@link RuleCase} markers, and in a {@code good-…} case it must report nothing. Other rules are
+ * ignored unless a marker names them.
+ *
+ * <p>To test a single rule, run with {@code -Dkafka-k3s.rule=KK3101}.
  */
 class RuleCasesTest {
   private static final String ONLY = System.getProperty("kafka-k3s.rule", "");

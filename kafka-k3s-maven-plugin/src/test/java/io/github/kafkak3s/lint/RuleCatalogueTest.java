@@ -29,7 +29,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestFactory;
 import org.yaml.snakeyaml.Yaml;
 
-/** What is true of every rule, and of every page and case. */
+/** Checks the invariants of all rules, rule pages and rule test cases. */
 class RuleCatalogueTest {
   private static final Path PAGES = CaseFiles.repository().resolve("docs/rules");
   private static final String INDEX = "index.md";
@@ -37,10 +37,10 @@ class RuleCatalogueTest {
   private static final List<String> SECTIONS =
       List.of("## Problem", "## Example", "## What happens", "## Fix", "## When to suppress");
 
-  /** A class that implements LintRule or an interface that holds its loop. */
+  /** Matches a class that implements LintRule or one of its subinterfaces. */
   private static final Pattern IS_RULE = Pattern.compile("class \\w+ implements \\w*Rule\\b");
 
-  /** What else the head of a page may say. */
+  /** The optional keys in the front matter of a rule page. */
   private static final Set<String> MORE = Set.of(
       "retired",
       "was",
@@ -65,12 +65,12 @@ class RuleCatalogueTest {
       assertTrue(!rule.summary().isBlank() && !rule.summary().endsWith("."), rule.id());
       for (String word : row.more().keySet()) {
         assertTrue(
-            MORE.contains(word), "%s: \"%s\" is none of %s".formatted(rule.id(), word, MORE));
+            MORE.contains(word), "%s: \"%s\" is not one of %s".formatted(rule.id(), word, MORE));
       }
     }
   }
 
-  /** GitHub shows a head as a table, and an error where it is not YAML. */
+  /** GitHub renders front matter as a table, and shows an error if it is not valid YAML. */
   @Test
   void everyHeadMeansTheSameAsYaml() throws IOException {
     for (RuleTable.Row row : RuleTable.rows()) {
@@ -137,21 +137,21 @@ class RuleCatalogueTest {
 
   @Test
   void everyPageAndCaseIsOfARule() throws IOException {
-    List<String> strangers = new ArrayList<>();
+    List<String> orphans = new ArrayList<>();
     try (Stream<Path> pages = Files.list(PAGES)) {
       pages
           .map(page -> page.getFileName().toString())
           .filter(name -> !name.equals(INDEX) && !name.equals(REPRODUCED))
           .filter(name ->
               RuleTable.rows().stream().noneMatch(row -> row.rule().page().equals(name)))
-          .forEach(strangers::add);
+          .forEach(orphans::add);
     }
     for (String id : RuleCases.ids()) {
       if (ListedRule.all().stream().noneMatch(rule -> rule.rule().id().equals(id))) {
-        strangers.add(id);
+        orphans.add(id);
       }
     }
-    assertEquals(List.of(), strangers);
+    assertEquals(List.of(), orphans);
   }
 
   @Test
@@ -181,12 +181,12 @@ class RuleCatalogueTest {
       rule.precedes().forEach(each -> ids.add(each.ruleId()));
       superseded.put(rule.rule().id(), ids);
     }
-    // What precedes nothing that is left cannot be part of a circle.
+    // Repeatedly drop rules that precede no remaining rule. Anything left over indicates a cycle.
     while (superseded.values().removeIf(ids -> Collections.disjoint(ids, superseded.keySet()))) {}
     assertEquals(Map.of(), superseded);
   }
 
-  /** The lint asks the classes that the table names, and no others. */
+  /** Lint runs only the classes that the rule table names, so an unlisted class would never run. */
   @Test
   void everyClassHasARow() throws IOException {
     Path classes = CaseFiles.repository()
@@ -203,11 +203,11 @@ class RuleCatalogueTest {
     List<String> faults = new ArrayList<>();
     for (RuleTable.Row row : RuleTable.rows()) {
       if (!row.check().isEmpty() && !left.remove(row.check())) {
-        faults.add("%s names %s, which is no rule below lint.rules, or that of another page"
+        faults.add("%s names %s, which is not a rule class in lint.rules or belongs to another page"
             .formatted(row.rule().page(), row.check()));
       }
     }
-    left.forEach(name -> faults.add(name + " is the check of no page in docs/rules"));
+    left.forEach(name -> faults.add(name + " is not named by any page in docs/rules"));
     assertEquals(List.of(), faults);
   }
 

@@ -10,7 +10,7 @@ import java.nio.file.Files;
 import java.util.Comparator;
 import java.util.List;
 
-/** The index of docs/rules. */
+/** Generates the index page of docs/rules. */
 public final class RuleIndex {
   private RuleIndex() {}
 
@@ -19,7 +19,7 @@ public final class RuleIndex {
     return "[" + rule.id() + "](" + rule.page() + ")";
   }
 
-  /** Returns every row of a rule that may be reported, by area. */
+  /** Returns the table rows of all active rules, sorted by area. */
   public static List<RuleTable.Row> rows() {
     return RuleTable.rows().stream()
         .filter(row -> !row.isRetired())
@@ -27,7 +27,10 @@ public final class RuleIndex {
         .toList();
   }
 
-  /** Returns the index: every rule of the catalogue, by area, and what becomes of it. */
+  /**
+   * Returns the index as Markdown: the active rules by area, followed by the error conditions and
+   * the retired rules.
+   */
   static String markdown() throws IOException {
     StringBuilder text = new StringBuilder("""
         # Rules
@@ -56,8 +59,8 @@ public final class RuleIndex {
 
         ## What makes an error certain
 
-        What happens to manifests that were written by hand, without anything else happening first. Other rules
-        report errors only in what kafka.yaml compiles to.
+        These problems occur in hand-written manifests without any further trigger. All other rules
+        report errors only in manifests generated from kafka.yaml.
 
         | id | name | what happens |
         |---|---|---|
@@ -69,7 +72,7 @@ public final class RuleIndex {
       }
     }
     text.append(
-        "\n## Retired\n\nSuppressions, decisions and baselines may go on to name them.\n\n");
+        "\n## Retired\n\nSuppressions, decisions and baselines may still refer to them.\n\n");
     text.append("| id | name | what was reported |\n|---|---|---|\n");
     for (RuleTable.Row row : RuleTable.rows()) {
       if (row.isRetired()) {
@@ -80,7 +83,7 @@ public final class RuleIndex {
     return text.toString();
   }
 
-  /** Returns whether manifests that no kafka.yaml compiles to may have an error of a rule. */
+  /** Returns whether a rule can report an error in hand-written manifests. */
   private static boolean isErrorByHand(RuleTable.Row row) throws IOException {
     String mark = " " + row.rule().id() + " error";
     return !row.check().isEmpty()
@@ -90,7 +93,7 @@ public final class RuleIndex {
                 .anyMatch(each -> each.expected().stream().anyMatch(line -> line.endsWith(mark))));
   }
 
-  /** Returns the first sentence about what happens, from the rule's page. */
+  /** Returns the first sentence of the "What happens" section of a rule's page. */
   static String certainty(Rule rule) throws IOException {
     String page =
         Files.readString(CaseFiles.repository().resolve("docs/rules").resolve(rule.page()));

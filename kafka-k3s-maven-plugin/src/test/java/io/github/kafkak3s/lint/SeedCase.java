@@ -5,11 +5,11 @@ import io.github.kafkak3s.manifests.LintContext;
 import java.io.IOException;
 import java.util.TreeSet;
 
-/** The manifests that the project began with: a hand-written bundle with everything wrong. */
+/** The seed manifests that the project started from: a hand-written bundle with many mistakes. */
 final class SeedCase {
   private SeedCase() {}
 
-  /** Reads them, for one server and two agents. */
+  /** Reads the seed manifests, with a target cluster of one K3s server and two agents. */
   static RuleCase read() throws IOException {
     return new RuleCase(
         CaseFiles.texts(CaseFiles.group("lint/seed/manifests")),

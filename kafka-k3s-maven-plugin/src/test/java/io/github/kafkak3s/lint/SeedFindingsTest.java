@@ -11,8 +11,8 @@ import java.util.stream.Collectors;
 import org.junit.jupiter.api.Test;
 
 /**
- * The manifests that the project began with have exactly the findings of {@code expected.txt};
- * where they have not, the difference is shown.
+ * Tests that the seed manifests have exactly the findings in {@code expected.txt}, and shows a diff
+ * if they do not.
  */
 class SeedFindingsTest {
   @Test
@@ -30,6 +30,6 @@ class SeedFindingsTest {
     extra.removeAll(expected);
     String difference = missing.stream().map(each -> "\n- " + each).collect(Collectors.joining())
         + extra.stream().map(each -> "\n+ " + each).collect(Collectors.joining());
-    assertEquals("", difference, missing.size() + " missing, " + extra.size() + " too much");
+    assertEquals("", difference, missing.size() + " missing, " + extra.size() + " unexpected");
   }
 }

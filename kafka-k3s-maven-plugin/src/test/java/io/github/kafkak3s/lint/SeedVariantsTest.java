@@ -27,9 +27,9 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestFactory;
 
 /**
- * The manifests that the project began with, in other forms: the same meaning has the same
- * findings, whatever the files look like; a mended defect loses its own and what follows from it,
- * and gains nothing.
+ * Tests variants of the seed manifests. Equivalent manifests must have the same findings regardless
+ * of formatting. Fixing one defect must remove its finding and that finding's effects, and add no
+ * unexpected finding.
  */
 class SeedVariantsTest {
   private static final String STATEFUL_SET = "kafka-statefulset.yaml";
@@ -42,7 +42,7 @@ class SeedVariantsTest {
     return SeedCase.read().texts();
   }
 
-  /** Returns the findings by rule, weight, object and pointer, sorted. */
+  /** Returns the sorted findings, each formatted as rule, severity, object and pointer. */
   private static List<String> found(Map<String, String> texts) {
     return Bundles.check(
             ListedRule.all(),
@@ -58,7 +58,7 @@ class SeedVariantsTest {
         .toList();
   }
 
-  /** Returns what one list has and the other has not, each finding as often as it is there. */
+  /** Returns a diff of two lists of findings, taking duplicates into account. */
   private static String difference(List<String> expected, List<String> found) {
     List<String> missing = new ArrayList<>(expected);
     found.forEach(missing::remove);
@@ -165,7 +165,10 @@ class SeedVariantsTest {
     assertSame(Map.of("kafka.json", JsonWriter.write(list)));
   }
 
-  /** Every name but those that a rule is about: Services whose variables the image may read. */
+  /**
+   * Renames all objects. The caller chooses the Service name, because it determines which variables
+   * the image reads.
+   */
   private static String renamed(String text, String service) {
     return text.replaceAll("kafka-(\\d)\\.kafka:", "events-$1." + service + ":")
         .replace("namespace: kafka", "namespace: streaming")
@@ -208,7 +211,7 @@ class SeedVariantsTest {
   @Test
   void withOtherNames() throws IOException {
     List<String> expected = new ArrayList<>(byRule(found(seed())));
-    // Only KAFKA_PORT, of a Service named kafka, stops Confluent's image.
+    // Only KAFKA_PORT, injected for a Service named exactly kafka, stops Confluent's image.
     expected.replaceAll(finding -> finding.replace("KK5004 warning", "KK5004 info"));
     assertEquals("", difference(expected, byRule(found(renamed("kafka-peers")))));
   }
@@ -221,11 +224,11 @@ class SeedVariantsTest {
   }
 
   /**
-   * One defect mended.
+   * A fix for one defect in the seed manifests.
    *
-   * @param edits file, what stands there, what stands there then; for a new file nothing stands
-   * @param gone the rules whose findings are gone
-   * @param come the findings that are new: rule and weight
+   * @param edits triples of file name, old text and new text; the old text is empty for a new file
+   * @param gone the rules whose findings disappear
+   * @param come the new findings, each as rule and severity
    */
   private record Mend(String name, List<String> edits, List<String> gone, List<String> come) {
     Mend(String name, String file, String from, String to, String... gone) {
@@ -298,7 +301,7 @@ class SeedVariantsTest {
           List.of("KK9001"),
           List.of("KK9001 info")),
       new Mend(
-          "a release that freezes no min.insync.replicas",
+          "a release that does not freeze min.insync.replicas",
           List.of(STATEFUL_SET, "cp-kafka:latest", "cp-kafka:8.0.0"),
           List.of("KK3507", "KK9001"),
           List.of("KK9001 info")),
@@ -324,9 +327,9 @@ class SeedVariantsTest {
           "  clusterIP: None\n",
           "  clusterIP: None\n  publishNotReadyAddresses: true\n",
           "KK5001"),
-      new Mend("followed links", STATEFUL_SET, "cp -r /", "cp -rL /", "KK8006"),
+      new Mend("dereferenced symlinks", STATEFUL_SET, "cp -r /", "cp -rL /", "KK8006"),
       new Mend(
-          "a disk in memory", STATEFUL_SET, "emptyDir: {}", "emptyDir: {medium: Memory}", "KK8007"),
+          "a memory-backed emptyDir", STATEFUL_SET, "emptyDir: {}", "emptyDir: {medium: Memory}", "KK8007"),
       pod("grace", "      terminationGracePeriodSeconds: 120\n", "KK7004"),
       pod("fsGroup", "      securityContext:\n        fsGroup: 1000\n", "KK6004"),
       pod("no service links", "      enableServiceLinks: false\n", "KK5004"),
@@ -339,9 +342,9 @@ class SeedVariantsTest {
           "KK7003"),
       new Mend("no liveness", STATEFUL_SET, LIVENESS, "", "KK7001", "KK7002"),
       new Mend("a startup probe", STATEFUL_SET, LIVENESS, LIVENESS + STARTUP, "KK7001"),
-      new Mend("ids that differ", STATEFUL_SET, NODE_ID, ORDINAL, "KK2101", "KK3006"),
+      new Mend("unique ids", STATEFUL_SET, NODE_ID, ORDINAL, "KK2101", "KK3006"),
       new Mend(
-          "ids that differ and are the voters'",
+          "unique ids that match the voter list",
           List.of(
               STATEFUL_SET,
               NODE_ID,
@@ -351,10 +354,10 @@ class SeedVariantsTest {
               "0@kafka-0.kafka:9093,1@kafka-1.kafka:9093,2@kafka-2.kafka:9093"),
           List.of("KK2101", "KK2102", "KK3006"),
           List.of()),
-      // The image then formats the disk, empty ones of controllers included.
+      // With a cluster id, the image formats empty disks automatically, even on controllers.
       variable("CLUSTER_ID", "vW8xJk2nRdGm5TqY7uLc0A", "KK2116 warning", "KK3004", "KK4002"),
       variable("KAFKA_PROCESS_ROLES", "broker,controller", "", "KK3002", "KK4001"),
-      // No host is the pod's own name, which the headless Service makes.
+      // An empty host means the pod's own name, which the headless Service publishes.
       variable("KAFKA_ADVERTISED_LISTENERS", "PLAINTEXT://:9092", "", "KK4003", "KK5002"),
       variable("KAFKA_HEAP_OPTS", "-Xms1g -Xmx1g", "", "KK7010"),
       new Mend(
@@ -364,7 +367,7 @@ class SeedVariantsTest {
           "    process.roles=broker,controller\n    listeners=",
           "KK3002"),
       new Mend(
-          "a map",
+          "a security protocol map",
           CONFIG_MAP,
           "    log.dirs",
           "    listener.security.protocol.map=PLAINTEXT:PLAINTEXT,CONTROLLER:PLAINTEXT\n    log.dirs",
@@ -376,7 +379,7 @@ class SeedVariantsTest {
           "    log.retention.bytes=500000000\n    num.partitions=3",
           "KK6002"),
       new Mend(
-          "a directory of its own",
+          "a log subdirectory",
           CONFIG_MAP,
           "log.dirs=/var/lib/kafka/data",
           "log.dirs=/var/lib/kafka/data/log",

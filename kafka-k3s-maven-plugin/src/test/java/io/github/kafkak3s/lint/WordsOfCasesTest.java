@@ -13,7 +13,8 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 /**
- * What is said where a rule has several consequences or helps, and what the last line makes of it.
+ * Tests the wording of rules that have several consequences or help texts, and of the summary line
+ * on fault tolerance.
  */
 class WordsOfCasesTest {
   @ParameterizedTest
@@ -37,7 +38,7 @@ class WordsOfCasesTest {
     assertTrue(said.contains(words), said);
   }
 
-  /** One text of a sound cluster of three nodes is replaced by another. */
+  /** Each row replaces one string in the manifests of a healthy three-node cluster. */
   @ParameterizedTest
   @CsvSource(delimiter = '|', textBlock = """
       env: | env: | survives the loss of any one node

@@ -7,33 +7,38 @@ import java.util.Map;
 import java.util.Set;
 
 /**
- * Tries every failure set, straight from what a promise means. Sets of pods are bits.
+ * A reference implementation that checks each guarantee by trying every set of failures. Sets of
+ * pods are bit masks.
  *
- * @param voters the pods that vote
+ * @param voters the pods that are quorum voters
  * @param brokers the pods that store partitions
- * @param volatilePods the pods whose data goes with them
- * @param topics the topics as Kafka has placed them
- * @param isErased whether empty voters are formatted again
+ * @param volatilePods the pods that lose their data when they are deleted
+ * @param topics the topics, with the replica placement that Kafka chose
+ * @param isErased whether voters with empty disks are reformatted
  */
 record BruteForce(int voters, int brokers, int volatilePods, List<Topic> topics, boolean isErased) {
 
   /**
-   * A topic.
+   * A topic and its replica placement.
    *
-   * @param minIsr what an acknowledgement waits for
-   * @param partitions the replicas of each partition; none where the topic cannot be made
+   * @param minIsr the number of in-sync replicas needed to acknowledge a write
+   * @param partitions the replica set of each partition, or an empty set if the topic cannot be
+   * created
    */
   record Topic(int minIsr, Set<Integer> partitions) {}
 
   /**
-   * One way to place the pods.
+   * One assignment of pods to hosts.
    *
-   * @param held what each host holds
-   * @param drains what a drain of one of them may take at a time
+   * @param held the pods on each host
+   * @param drains the sets of pods that draining one host may evict at once
    */
   record Assignment(int[] held, Set<Integer> drains) {}
 
-  /** Returns the size of the smallest failure of each sort that breaks a promise. */
+  /**
+   * Returns, for each guarantee and failure type, the size of the smallest failure that breaks the
+   * guarantee.
+   */
   Map<Promise, Map<Failure, Integer>> smallest(
       Set<Integer> rolls, List<Assignment> assignments, List<Integer> zoneOfHost) {
     Map<Promise, Map<Failure, Integer>> all = new EnumMap<>(Promise.class);
@@ -93,10 +98,10 @@ record BruteForce(int voters, int brokers, int volatilePods, List<Topic> topics,
   }
 
   /**
-   * Tells whether a promise is broken.
+   * Returns whether a guarantee is broken.
    *
-   * @param failed the pods that have failed, their disks included
-   * @param planned the pods that are away by intent
+   * @param failed the pods that have failed and lost their disks
+   * @param planned the pods that are down for an update or a drain
    */
   private boolean isBroken(Promise promise, int failed, int planned) {
     int away = failed | planned;
@@ -121,7 +126,10 @@ record BruteForce(int voters, int brokers, int volatilePods, List<Topic> topics,
     return Integer.bitCount(voters & ~away) < Integer.bitCount(voters) / 2 + 1;
   }
 
-  /** Looks for a record that lies on lost disks only, also one written while pods were away. */
+  /**
+   * Returns whether an acknowledged record can exist only on lost disks, including records written
+   * while some pods were down.
+   */
   private boolean isLost(int disks, int planned) {
     if (isErased && lacksQuorum(disks)) {
       return true;

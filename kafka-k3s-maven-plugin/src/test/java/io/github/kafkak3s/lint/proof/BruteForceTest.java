@@ -11,8 +11,8 @@ import net.jqwik.api.Property;
 import net.jqwik.api.Tag;
 
 /**
- * What is computed equals what is found by trying every failure set, on every placement of replicas
- * that Kafka's own class came to and on every placement of pods that nothing forbids.
+ * Compares the failure model with a brute-force search over all failure sets, all replica
+ * placements that Kafka's placer produces, and all permitted pod placements.
  */
 @Tag("slow")
 class BruteForceTest {
@@ -24,7 +24,7 @@ class BruteForceTest {
     assertEquals(cluster.tried(), sizes(cluster.computed()), cluster::toString);
   }
 
-  /** Where hosts are not known, what is said is true on any number of them. */
+  /** If the hosts are unknown, every computed result must hold for any number of hosts. */
   @Property(tries = 80)
   void isTrueOnAnyNumberOfHosts(@ForAll long seed) {
     RandomCluster cluster = new RandomCluster(seed, false);

@@ -14,12 +14,12 @@ import org.apache.kafka.metadata.placement.PlacementSpec;
 import org.apache.kafka.metadata.placement.StripedReplicaPlacer;
 import org.apache.kafka.metadata.placement.UsableBroker;
 
-/** Places replicas by the class that Kafka's controller uses. */
+/** Places replicas with {@code StripedReplicaPlacer}, the class that Kafka's controller uses. */
 final class KafkaPlacer {
   private KafkaPlacer() {}
 
   /**
-   * Returns the sets of brokers that partitions of a large topic were put on, as bits.
+   * Returns the distinct replica sets of a large topic's partitions, as bit masks of brokers.
    *
    * @param racks the rack of each broker
    */

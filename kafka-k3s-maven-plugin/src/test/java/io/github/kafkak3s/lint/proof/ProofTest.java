@@ -22,13 +22,16 @@ import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 
-/** What is read of manifests: placement, updates, budgets, racks, topics, and what is not known. */
+/**
+ * Tests how the fault tolerance proof reads placement, update strategy, disruption budgets, racks
+ * and topics from manifests, and how it handles unknown values.
+ */
 class ProofTest {
   private static final OptionCatalogues CATALOGUES = new OptionCatalogues();
   private static final String HOST = "kubernetes.io/hostname";
   private static final String ZONE = "topology.kubernetes.io/zone";
 
-  /** Combined nodes of one or more StatefulSets, as text. */
+  /** Builds the manifests of one or more Kafka StatefulSets. */
   private static final class Manifests {
     private final Map<String, String> texts = new TreeMap<>();
     private final List<String> voters = new ArrayList<>();
@@ -36,13 +39,13 @@ class ProofTest {
     private String spec = "";
     private String options = "";
 
-    /** Adds what is said of the pods that come next. */
+    /** Sets extra pod spec fields for the StatefulSets that are added next. */
     Manifests pods(String text) {
       podSpec = text.indent(6);
       return this;
     }
 
-    /** Adds what is said of the StatefulSets that come next. */
+    /** Sets extra spec fields for the StatefulSets that are added next. */
     Manifests sets(String text) {
       spec = text.indent(2);
       return this;
@@ -108,7 +111,7 @@ class ProofTest {
       return this;
     }
 
-    /** Adds a Job that makes a topic, by a script of a ConfigMap. */
+    /** Adds a Job that creates a topic with a script from a ConfigMap. */
     Manifests topic(String options) {
       texts.put("topics.yaml", """
           apiVersion: batch/v1
@@ -133,7 +136,7 @@ class ProofTest {
       return this;
     }
 
-    /** Adds the state that the Job of a kafka.yaml applies, with a topic. */
+    /** Adds the provisioner's desired state, as generated from kafka.yaml, with one topic. */
     Manifests declared(String options) {
       texts.put("provision.yaml", """
           apiVersion: v1
@@ -194,7 +197,10 @@ class ProofTest {
     return manifests().set("k", 3, 0, "broker,controller");
   }
 
-  /** Returns a row as the table shows it, columns parted by blanks. */
+  /**
+   * Returns the tolerated failures for one guarantee as a table row, with columns separated by
+   * spaces.
+   */
   private static String row(Proof proof, Promise promise) {
     assertEquals("", proof.gap());
     return java.util.Arrays.stream(Failure.values())
@@ -212,7 +218,7 @@ class ProofTest {
     assertEquals(
         "1 ? ? 0 ?",
         row(three().topic("--replication-factor=9").proof(), Promise.WRITES),
-        "Kafka makes no such topic");
+        "Kafka cannot create this topic");
   }
 
   @Test
@@ -222,7 +228,7 @@ class ProofTest {
     assertEquals(
         "0 0 ? no no",
         row(three().declared("partitions=6 min.insync.replicas=3").proof(), Promise.WRITES),
-        "of the default factor");
+        "uses the default replication factor");
   }
 
   @Test
@@ -353,7 +359,7 @@ class ProofTest {
                 .budget("other", "set: k", "maxUnavailable: 2")
                 .proofOn(3),
             Promise.WRITES),
-        "a pod of two budgets cannot be evicted");
+        "a pod selected by two budgets cannot be evicted");
     assertEquals(
         "a PodDisruptionBudget cannot be read",
         three().budget("odd", "app: kafka", "maxUnavailable: some").proof().gap());

@@ -12,16 +12,15 @@ import java.util.OptionalInt;
 import java.util.Random;
 import java.util.Set;
 
-/** A small cluster, pod by pod, drawn by chance; at most six pods on at most three hosts. */
+/** A small random cluster of at most six pods on at most three hosts. */
 final class RandomCluster {
   private static final int MOST_PODS = 6;
   private static final int PARTITIONS = 1_000;
 
-  /** What makes pods; all of its pods are alike but for their racks. */
+  /** A workload, whose pods are identical except for their racks. */
   private record Maker(
       boolean isBroker, boolean isVoter, boolean isVolatile, int zone, int rolling, int budget) {}
 
-  /** A pod. */
   private record Pod(String name, int maker, Optional<String> rack) {}
 
   private final Random random;
@@ -68,7 +67,7 @@ final class RandomCluster {
     this.hostCap = random.ints(workloads, 1, 6).toArray();
     int hosts = isKnown ? 1 + random.nextInt(3) : 0;
     for (int i = 0; i < hosts; i++) {
-      // A zone without a host is none.
+      // Give every zone at least one host.
       zoneOfHost.add(i < zones ? i : random.nextInt(zones + 1) - 1);
     }
     this.isErased = random.nextBoolean();
@@ -98,7 +97,7 @@ final class RandomCluster {
     return zoneOfHost.stream().mapToInt(zone -> zone + 1).max().orElse(0);
   }
 
-  /** Returns what the model makes of it. */
+  /** Returns the minimal failures that the failure model computes for this cluster. */
   Map<Promise, Map<Failure, MinimalFailure>> computed() {
     Map<Pod, List<String>> alike = new LinkedHashMap<>();
     pods.forEach(pod -> alike
@@ -168,12 +167,12 @@ final class RandomCluster {
     return new Topology(hosts, names, isKnown, runsOn, byHost, byZone, caps, List.of());
   }
 
-  /** Tries every failure, on the hosts that are known. */
+  /** Finds the minimal failures by brute force, on the cluster's known hosts. */
   Map<Promise, Map<Failure, Integer>> tried() {
     return tried(zoneOfHost);
   }
 
-  /** Tries every failure, on so many hosts. */
+  /** Finds the minimal failures by brute force, on the given number of hosts. */
   Map<Promise, Map<Failure, Integer>> triedOn(int hosts) {
     return tried(java.util.Collections.nCopies(hosts, -1));
   }
@@ -220,7 +219,7 @@ final class RandomCluster {
     return bits;
   }
 
-  /** Returns every set of pods that an update may take away at a time. */
+  /** Returns every set of pods that a rolling update may restart at once. */
   private Set<Integer> rolls() {
     Set<Integer> rolls = new LinkedHashSet<>();
     for (int set = 0; set < 1 << pods.size(); set++) {
@@ -247,7 +246,7 @@ final class RandomCluster {
     return counts;
   }
 
-  /** Returns every way to place the pods: what each host holds, and what a drain of it may take. */
+  /** Returns every valid assignment of pods to hosts, with the pods that a drain may evict. */
   private List<BruteForce.Assignment> assignments(List<Integer> zonesOfHosts) {
     List<BruteForce.Assignment> found = new ArrayList<>();
     place(0, new int[zonesOfHosts.size()], zonesOfHosts, found);

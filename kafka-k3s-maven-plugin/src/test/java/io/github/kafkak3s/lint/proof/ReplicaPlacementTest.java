@@ -14,7 +14,10 @@ import java.util.stream.Stream;
 import org.junit.jupiter.api.DynamicTest;
 import org.junit.jupiter.api.TestFactory;
 
-/** The model of Kafka's placement holds exactly what Kafka's own class comes to, and no more. */
+/**
+ * Tests that the replica placement model allows exactly the placements that Kafka's own placer
+ * produces.
+ */
 class ReplicaPlacementTest {
   private static final int PARTITIONS = 4_000;
   private static final List<int[]> RACKS = List.of(

@@ -94,7 +94,7 @@ class LintConsoleTest {
             .get(1));
   }
 
-  /** Returns an error whose rule has this impact. */
+  /** Returns an error finding whose rule has the given impact. */
   private static Finding error(String id, Impact impact, int line) {
     Rule rule = new Rule(id, "rule-" + id, impact, Severity.ERROR, "x", List.of());
     return new Finding(rule, Severity.ERROR, new Place("f.yaml", line, 1, ""), "m" + line, "do it");

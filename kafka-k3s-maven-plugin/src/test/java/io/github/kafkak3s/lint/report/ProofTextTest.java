@@ -14,11 +14,14 @@ import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
 
-/** What a proof says on a console; the golden bundles' own stand beside them. */
+/**
+ * Tests the console text of fault tolerance proofs. The expected text for golden bundles is stored
+ * next to those bundles.
+ */
 class ProofTextTest {
   private static final String CLUSTER = "kafka/k (3 brokers, 3 controllers)";
 
-  /** Returns the first line about a cluster that takes so many failures of each sort. */
+  /** Returns the headline for a cluster that survives the given number of failures of each type. */
   private static String headline(Map<Failure, Integer> survived) {
     return lines(survived).get(0);
   }
@@ -133,6 +136,6 @@ class ProofTextTest {
         proofs.stream()
             .flatMap(proof -> ProofText.lines(proof).stream())
             .noneMatch(line -> line.chars().anyMatch(Character::isISOControl)),
-        "what a manifest says moves no cursor");
+        "control characters from manifests are escaped");
   }
 }

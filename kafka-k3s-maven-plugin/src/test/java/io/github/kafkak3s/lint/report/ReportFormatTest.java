@@ -38,8 +38,8 @@ import org.junit.jupiter.api.TestFactory;
 import org.junit.jupiter.api.io.TempDir;
 
 /**
- * Every format is what its readers' schema says, and always the same bytes. What it looks like
- * stands in {@code lint/report}.
+ * Tests that every report format conforms to its schema and is reproducible byte for byte. The
+ * golden files are in {@code lint/report}.
  */
 class ReportFormatTest {
   private static final Tool TOOL = new Tool(

@@ -36,9 +36,9 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 
-/** Reports that hold whatever a report can hold. */
+/** Sample lint reports for the report format tests. */
 final class Reports {
-  /** What breaks a writer that does not escape. */
+  /** A string that breaks any writer that fails to escape its output. */
   static final String NASTY =
       "\"quoted\" <b>&amp; \\ \u0001\u001b[31m \t 100% a,b: é 😀 \n:: ]]> \u2028\uFFFE";
 
@@ -59,7 +59,7 @@ final class Reports {
     return new Rule(id, slug, impact, severity, summary, List.of());
   }
 
-  /** Returns a report of nothing. */
+  /** Returns a report without findings. */
   static LintReport empty() {
     return of(List.of());
   }
@@ -90,7 +90,7 @@ final class Reports {
                 new Finding.Identity("kafka.yaml", "", "2123456789abcdef0123456789abcdef"))));
   }
 
-  /** Returns what every rule says of the manifests that the project began with. */
+  /** Returns the report of all rules on the seed manifests. */
   static LintReport ofTheSeed() {
     LintRun run = new LintRun(ListedRule.all(), LocalDate.of(2026, 11, 24), Baseline.none(), false);
     Findings faults = new Findings();

@@ -58,7 +58,7 @@ record AllowedDisruptions(
 
   /**
    * Returns help text that recommends {@code maxUnavailable}. If the budget sets {@code
-   * minAvailable}, the text says to replace it, because the two fields are mutually exclusive.
+   * minAvailable}, the text advises replacing it, because the two fields are mutually exclusive.
    */
   String help(int max) {
     return (displayName.startsWith(MIN) ? "replace " + MIN + " by " : "set ") + MAX + ": " + max;

@@ -111,7 +111,7 @@ public final class NoSpread implements ClusterRule {
             .latent()
             .consequence(consequence(what))
             .help(
-                "allow as many nodes as pods in nodeName, nodeSelector and affinity, and keep the pods apart by podAntiAffinity");
+                "allow as many nodes as pods in nodeName, nodeSelector and affinity, and separate the pods with podAntiAffinity");
         if (NoSpareNode.repels(workload, workload)) {
           report
               .severity(Severity.ERROR)

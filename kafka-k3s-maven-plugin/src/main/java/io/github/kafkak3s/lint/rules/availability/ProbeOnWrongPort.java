@@ -79,7 +79,7 @@ public final class ProbeOnWrongPort implements NodeRule {
     Optional<KafkaTool> tool = ExecProbeStartsJvm.tool(words).flatMap(KafkaTool::of);
     Optional<NodeListener> listener = node.listenerAt(port).filter(NodeListener::isSecured);
     if (tool.isPresent() && !words.contains("config") && listener.isPresent()) {
-      String fault = "runs %s without the options of a client, but port %s requires %s"
+      String fault = "runs %s without a client config file, but port %s requires %s"
           .formatted(tool.get().name(), port, listener.get().protocol().orElseThrow());
       report(node, probe, probe.node().placeOf("exec", "command"), fault, reporter)
           .help("use a tcpSocket probe on this port");

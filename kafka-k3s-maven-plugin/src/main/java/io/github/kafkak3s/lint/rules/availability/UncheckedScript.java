@@ -64,7 +64,7 @@ public final class UncheckedScript implements TemplateRule {
             isFormat
                 ? "Kafka then fails because the disk is not formatted, and the log shows the "
                     + "cause only further up"
-                : "Kafka then fails with an error about a consequence, and the log shows the "
+                : "Kafka then fails with a misleading error, and the log shows the "
                     + "cause only further up")
         .help(
             isFormat

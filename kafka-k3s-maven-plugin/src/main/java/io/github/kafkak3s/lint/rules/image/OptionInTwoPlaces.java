@@ -53,6 +53,6 @@ public final class OptionInTwoPlaces implements TemplateRule {
                 .formatted(entry.name(), variable.name(), isFile ? "the file" : "the variable"))
         .consequence("editing the other one has no effect")
         .help("keep one of them")
-        .related(entry.place(), isFile ? "the one that takes effect" : "the one without effect");
+        .related(entry.place(), isFile ? "the one that takes effect" : "the overridden value");
   }
 }

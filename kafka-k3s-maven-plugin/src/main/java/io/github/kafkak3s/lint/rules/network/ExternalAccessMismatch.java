@@ -104,7 +104,7 @@ public final class ExternalAccessMismatch implements LintRule {
     reporter
         .at(
             forwarded.first.advertisedPlace(),
-            "the listener %s is advertised as localhost: only clients of a computer that forwards %s can connect"
+            "the listener %s is advertised as localhost: only clients on a computer that forwards %s can connect"
                 .formatted(listener, shown(forwarded.ports)))
         .severity(INFO)
         .help("for other computers, " + advertise(bundle, listener))
@@ -397,7 +397,7 @@ public final class ExternalAccessMismatch implements LintRule {
             isExposed
                 ? advertise(bundle, listener.name())
                 : bundle.context().isOurs()
-                    ? "remove the Service or route: expose of a listener in kafka.yaml makes one that works"
+                    ? "remove the Service or route: a listener's expose field in kafka.yaml generates a working one"
                     : "add a listener for external clients, advertise it by an address and port that"
                         + " they can connect to, and point the Service to it")
         .related(access.place(), "the external access")

@@ -14,11 +14,11 @@ import java.util.Optional;
 /** The cert-manager issuer types that are unsuitable for the certificates of Kafka nodes. */
 enum UnsuitableIssuer {
   /** A public CA, which requires domain validation through public DNS or a public address. */
-  ACME("acme", "it signs no names of the cluster"),
+  ACME("acme", "ACME does not sign cluster-internal names"),
   /** A self-signed issuer, which has no CA that the nodes could share. */
   SELF_SIGNED(
       "selfSigned",
-      "each certificate is an authority of its own, so after a renewal the first pod that restarts"
+      "each certificate is its own CA, so after a renewal the first pod that restarts"
           + " cannot connect to the others");
 
   private static final String GROUP = "cert-manager.io";

@@ -95,7 +95,7 @@ public final class DuplicateOption implements NodeRule {
                   winner.place(),
                   "%s overrides %s, which has another value"
                       .formatted(winner.name(), variable.name()))
-              .related(variable.place(), "the one without effect")
+              .related(variable.place(), "the overridden variable")
               .consequence("editing " + variable.name() + " changes nothing")
               .help("remove one of them"));
     }

@@ -121,7 +121,7 @@ final class TieredStorage {
               written.get().keyPlace(),
               "%s is %s, but %s is %s".formatted(option, local.get(), all, total.get()))
           .consequence("the broker exits at startup (ConfigException)")
-          .help("the second includes what is uploaded: raise it, or lower the first")
+          .help("raise the total retention, which includes uploaded segments, or lower the local retention")
           .about(option);
     }
   }
@@ -143,7 +143,7 @@ final class TieredStorage {
       reporter
           .at(
               option.keyPlace(),
-              "%s is %s, which is no listener of the brokers".formatted(LISTENER, name.get()))
+              "%s is %s, which is not a broker listener".formatted(LISTENER, name.get()))
           .consequence("the broker exits at startup (ConfigException)")
           .help("set it to "
               + listeners.stream().map(NodeListener::name).collect(Collectors.joining(" or ")))

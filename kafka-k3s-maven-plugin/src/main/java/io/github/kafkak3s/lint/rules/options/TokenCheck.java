@@ -85,7 +85,7 @@ record TokenCheck(KafkaNode node, Reporter reporter) {
                     .formatted(option.name(), url, PROPERTY, node.podName(), allowed.get()))
         .consequence(
             "since Kafka 4.0 it exits at startup: \"The URL cannot be accessed due to restrictions\"")
-        .help("add -D%s=%s to KAFKA_OPTS, the same URL to the letter".formatted(PROPERTY, url))
+        .help("add -D%s=%s to KAFKA_OPTS, with exactly the same URL".formatted(PROPERTY, url))
         .about(option.name());
     return true;
   }

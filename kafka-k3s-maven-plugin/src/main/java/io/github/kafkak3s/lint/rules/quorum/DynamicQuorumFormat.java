@@ -162,7 +162,7 @@ public final class DynamicQuorumFormat implements LintRule {
     reporter
         .at(
             observer.format().place(),
-            "%s alone votes in the quorum: %s is formatted with --no-initial-controllers, and never joins"
+            "%s is the only voter in the quorum: %s is formatted with --no-initial-controllers, and never joins"
                 .formatted(voter.podName(), observer.podName()))
         .latent()
         .consequence("while %s is down, there is no leader; if its disk is lost, so is the cluster"

@@ -68,7 +68,7 @@ public final class VotersMismatch implements ClusterRule {
         reporter
             .at(
                 node.voters().orElseThrow().fact().valuePlace(),
-                "controller.quorum.voters contains %s, but 0.0.0.0 is only an address to listen on"
+                "controller.quorum.voters contains %s, but 0.0.0.0 is only valid as a bind address"
                     .formatted(voter))
             .consequence("Kafka exits at startup: Host string (0.0.0.0) is not routeable")
             .help("write the host of the controller's pod: "
@@ -85,7 +85,7 @@ public final class VotersMismatch implements ClusterRule {
         reporter
             .at(
                 broker.voters().orElseThrow().fact().valuePlace(),
-                "the voter %s is in the pod of each broker itself, but %s has no role controller"
+                "the voter %s points to localhost, but %s is not a controller"
                     .formatted(voter, broker.podName()))
             .consequence("the broker finds no controller and exits")
             .help("write the host of the controller: <pod>.<service>");
@@ -221,7 +221,7 @@ public final class VotersMismatch implements ClusterRule {
     }
     if (isUnknown(host)) {
       return Optional.of(
-          "the voter %s names no Service, and a pod only has a name below one; node %s is the pod %s"
+          "the voter %s lacks a Service name, which a pod's DNS name requires; node %s is the pod %s"
               .formatted(voter, voter.id(), node.podName()));
     }
     if (host.kind() == ResolvedHost.Kind.NO_SUCH_POD) {

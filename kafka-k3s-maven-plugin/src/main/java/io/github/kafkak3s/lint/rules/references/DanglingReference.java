@@ -114,7 +114,7 @@ public final class DanglingReference implements LintRule {
                   : mayLiveOutside || hasNoPeers ? WARNING : ERROR)
           .impact(hasNoPeers ? Impact.IN_PRODUCTION : Impact.CANNOT_RUN)
           .consequence(
-              hasNoPeers ? "the pod has no name of its own in DNS" : consequence(reference))
+              hasNoPeers ? "the pod has no DNS name" : consequence(reference))
           .help(
               mayLiveOutside
                   ? "create it before the pods, or add it to the bundle"

@@ -89,7 +89,7 @@ record ForeignPath(Container container, Reporter reporter) {
           .help(
               image.hasJava()
                   ? "use the path of this image; only " + owner.getValue().displayName()
-                      + " has the one that is set"
+                      + " has the configured path"
                   : UnknownTool.WITHOUT_JAVA);
     }
   }

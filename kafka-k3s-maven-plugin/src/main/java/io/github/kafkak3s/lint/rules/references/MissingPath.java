@@ -128,7 +128,7 @@ public final class MissingPath implements LintRule {
       reporter
           .at(
               mount.place(),
-              "the files of %s are missing: kompose made the empty claim %s of a bind mount"
+              "the files of %s are missing: kompose turned a bind mount into the empty PVC %s"
                   .formatted(mount.path(), claim))
           .severity(Severity.WARNING)
           .consequence("Kafka runs without them, or fails")

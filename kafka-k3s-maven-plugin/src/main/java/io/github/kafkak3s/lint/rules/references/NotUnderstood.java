@@ -63,7 +63,7 @@ public final class NotUnderstood implements LintRule {
       } else if (EncryptedDocument.is(stray)) {
         reporter
             .at(stray.place(), "SOPS has encrypted the whole object, its kind and name included")
-            .consequence("lint reports no reference to an object that it may be")
+            .consequence("lint does not report missing objects, because this could be any of them")
             .help("encrypt only the data: encrypted_regex: ^(data|stringData)$");
       }
     }
@@ -83,7 +83,7 @@ public final class NotUnderstood implements LintRule {
     if (kinds.containsKey("Kafka") || kinds.containsKey("KafkaCluster")) {
       report
           .severity(Severity.WARNING)
-          .consequence("nothing of this Kafka cluster is checked: its operator creates the pods")
+          .consequence("this Kafka cluster is not checked at all: its operator creates the pods")
           .help(
               group.equals("kafka.strimzi.io")
                   ? "write a kafka.yaml from them with kafka-k3s:init, and run lint on that"

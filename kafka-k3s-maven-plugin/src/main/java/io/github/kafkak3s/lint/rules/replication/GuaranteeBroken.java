@@ -99,7 +99,7 @@ public final class GuaranteeBroken implements LintRule {
       int needed = 2 * failures + 1;
       return proof.controllers() < needed
           ? "run %s controllers, each on its own %s".formatted(needed, domain)
-          : "spread the controllers over at least %s %ss, as many in each"
+          : "spread the controllers over at least %s %ss, with the same number in each"
               .formatted(needed, domain);
     }
     if (cause.replicas() > proof.brokers()) {

@@ -70,7 +70,7 @@ record PlaintextInterBroker(KafkaCluster cluster, Reporter reporter) {
                       Texts.shown(user),
                       expected == null
                           ? "which is unknown there: there is no " + Texts.shown("user_" + user)
-                          : "but its password is not that of " + Texts.shown("user_" + user)))
+                          : "but its password does not match " + Texts.shown("user_" + user)))
           .impact(peer.listener().isController() ? Impact.CANNOT_RUN : Impact.CANNOT_REPLICATE)
           .consequence(
               peer.listener().isController()

@@ -100,7 +100,7 @@ public final class SealedScope implements LintRule {
           .consequence("the pods do not start: the Secret does not exist")
           .help(
               isElsewhere
-                  ? "set metadata.namespace to that of the pods"
+                  ? "set metadata.namespace to the pods' namespace"
                   : "set spec.target.name to the name that the pods use")
           .related(reference.place(), reference.by());
     }

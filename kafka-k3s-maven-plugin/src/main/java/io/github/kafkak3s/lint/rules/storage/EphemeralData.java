@@ -99,7 +99,7 @@ public final class EphemeralData implements ClusterRule {
       KafkaNode node, LogDirectory directory, String what, Reporter reporter) {
     String volume = directory.kind() == Kind.EMPTY_DIR
         ? "an emptyDir"
-        : directory.path().startsWith("/") ? "no volume" : "no volume that lasts";
+        : directory.path().startsWith("/") ? "no volume" : "no persistent volume";
     Optional<PersistentMount> claim = PersistentMount.of(node);
     if (claim.isEmpty()) {
       return reporter

@@ -8,20 +8,23 @@ import java.util.Locale;
 import java.util.Optional;
 
 /**
- * The garbage collector's log, which {@code kafka-run-class} enables for a server unless
- * {@code KAFKA_GC_LOG_OPTS} is set.
+ * The GC log that {@code kafka-run-class} enables for a server, or that {@code KAFKA_GC_LOG_OPTS}
+ * configures.
  *
  * @param directory the directory of the log files
- * @param mebibytes the maximum size: the current file and the rotated ones (JDK, "java", section
- *     "-Xlog Output Mode": {@code filecount} does not include the current one)
+ * @param mebibytes the maximum total size of the current and rotated files. {@code filecount}
+ * excludes the current file (JDK manual, "java", section "-Xlog Output Mode").
  */
 record GcLog(String directory, long mebibytes) {
-  /** The default of the start script from 3.9 on: {@code filecount=10,filesize=100M}. */
+  /**
+   * The total size with the start script's defaults since Kafka 3.9: {@code
+   * filecount=10,filesize=100M}.
+   */
   private static final long DEFAULT_MEBIBYTES = 11 * 100;
 
   private static final String FILE = "file=";
 
-  /** Returns the log of a node; empty if it has none or its options are unknown. */
+  /** Returns a node's GC log, or empty if it has none or its JVM options are unknown. */
   static Optional<GcLog> of(KafkaNode node) {
     if (node.start().by() == KafkaStart.By.UNKNOWN || !node.image().hasJava()) {
       return Optional.empty();
@@ -40,7 +43,7 @@ record GcLog(String directory, long mebibytes) {
     return node.image().logDirectory();
   }
 
-  /** Reads {@code -Xlog:gc*:file=/logs/gc.log:time:filecount=4,filesize=16M}. */
+  /** Parses an option such as {@code -Xlog:gc*:file=/logs/gc.log:time:filecount=4,filesize=16M}. */
   private static Optional<GcLog> parse(String options) {
     for (String option : options.split(" ")) {
       int file = option.indexOf(FILE);

@@ -10,9 +10,12 @@ import io.github.kafkak3s.manifests.PodPlacement;
 import io.github.kafkak3s.manifests.nodes.KafkaNode;
 import java.util.List;
 
-/** KK6015: a rescheduled pod does not find the hostPath data of its old node. */
+/**
+ * KK6015: reports log directories on a hostPath. A pod that is rescheduled to another node leaves
+ * its data behind.
+ */
 public final class HostPath implements LintRule {
-  /** A limit against hostile input; two pods of each template are checked. */
+  /** Limits the pairwise comparison on very large input. Two pods of each template are checked. */
   private static final int MAX_PODS = 200;
 
   @Override

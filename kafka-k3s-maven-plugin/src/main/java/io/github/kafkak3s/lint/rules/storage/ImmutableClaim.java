@@ -5,12 +5,12 @@ import io.github.kafkak3s.lint.WorkloadRule;
 import io.github.kafkak3s.manifests.objects.K8sObject;
 import io.github.kafkak3s.manifests.objects.Workload;
 
-/** KK6006: claim templates are immutable. */
+/** KK6006: points out that the {@code volumeClaimTemplates} of a StatefulSet are immutable. */
 public final class ImmutableClaim implements WorkloadRule {
   @Override
   public void check(Workload workload, Reporter reporter) {
     if (reporter.bundle().context().isOurs()) {
-      return; // KK9501 reports an actual change.
+      return; // For generated bundles, KK9501 reports actual changes.
     }
     K8sObject object = workload.object();
     if (!workload.claimTemplates().isEmpty()) {

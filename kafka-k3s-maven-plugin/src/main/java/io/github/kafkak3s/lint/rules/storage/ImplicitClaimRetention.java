@@ -5,7 +5,9 @@ import io.github.kafkak3s.lint.WorkloadRule;
 import io.github.kafkak3s.manifests.objects.K8sObject;
 import io.github.kafkak3s.manifests.objects.Workload;
 
-/** KK6005: whether claims are deleted with the StatefulSet. */
+/**
+ * KK6005: reports a PVC retention policy that is missing or deletes the PVCs with the StatefulSet.
+ */
 public final class ImplicitClaimRetention implements WorkloadRule {
   private static final String FIELD = "persistentVolumeClaimRetentionPolicy";
 

@@ -10,7 +10,10 @@ import io.github.kafkak3s.manifests.objects.StorageClass;
 import io.github.kafkak3s.manifests.objects.Workload;
 import java.util.Optional;
 
-/** KK6001: the default storage class differs between Kubernetes clusters. */
+/**
+ * KK6001: reports a PVC without a storage class. The default class differs between Kubernetes
+ * clusters.
+ */
 public final class ImplicitStorageClass implements WorkloadRule {
   @Override
   public void check(Workload workload, Reporter reporter) {
@@ -48,6 +51,6 @@ public final class ImplicitStorageClass implements WorkloadRule {
         .consequence(
             "on K3s the default is local-path: a directory on one node without a size limit, "
                 + "which is deleted with the claim")
-        .help("set storageClassName, best to a class with reclaimPolicy: Retain");
+        .help("set storageClassName, preferably to a class with reclaimPolicy: Retain");
   }
 }

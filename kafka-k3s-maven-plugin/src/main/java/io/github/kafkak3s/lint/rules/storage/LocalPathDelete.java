@@ -14,7 +14,10 @@ import io.github.kafkak3s.manifests.objects.StorageClass;
 import java.util.List;
 import java.util.Optional;
 
-/** KK6011: all replicas are deleted with a claim. */
+/**
+ * KK6011: reports node-local volumes that hold the only copy of the data and are deleted with their
+ * PVC.
+ */
 public final class LocalPathDelete implements LintRule {
   private static final String FACTOR = "default.replication.factor";
 
@@ -63,7 +66,10 @@ public final class LocalPathDelete implements LintRule {
     }
   }
 
-  /** Returns the place of storageClassName, or of the claim without one. */
+  /**
+   * Returns the source location of {@code storageClassName}, or of the PVC if that field is not
+   * set.
+   */
   private static Place place(KafkaNode broker, LogDirectory directory) {
     YamlNode written = written(directory);
     return written != null

@@ -16,22 +16,28 @@ import io.github.kafkak3s.manifests.start.ContainerRun;
 import java.util.Set;
 import java.util.regex.Pattern;
 
-/** KK6003: a new ext4 volume contains lost+found. */
+/**
+ * KK6003: reports a log directory at the root of a volume. A new ext4 volume contains {@code
+ * lost+found}, which makes Kafka exit.
+ */
 public final class LogDirIsVolumeRoot implements TemplateRule {
-  /** A word that names lost+found, also by a pattern. */
+  /** Matches {@code lost+found}, written literally or as a glob. */
   private static final Pattern FOUND = Pattern.compile("lost.?(?:found|[*])");
 
-  /** Commands that may get the name of what they remove from a pipe. */
+  /** Matches commands that may read the names of the files to remove from a pipe. */
   private static final Pattern PIPED = Pattern.compile("xargs .*\\brm.*|(ba)?sh|rm.*<unknown>.*");
 
-  /** Programs that remove nothing, and words with which {@code find} leaves a name out. */
+  /** Programs that remove nothing, and {@code find} operators that exclude a name. */
   private static final Set<String> KEEPING = Set.of("chmod", "chown", "ls", "!", "-not", "-prune");
 
-  /** Words in the names of classes and provisioners of block devices, by their documentation. */
+  /** Matches the documented names of block storage classes and provisioners. */
   private static final Pattern BLOCK = Pattern.compile(
       "longhorn|rbd|cinder|vsphere|linstor|portworx|block|disk|hcloud|hetzner|managed-(?:csi|premium)|\\b(?:gp[23]|io[12]|ebs|pd|rwo|ssd|iscsi|bv|dobs)\\b");
 
-  /** Parts of such names whose new volumes may still be empty: directories, XFS, ZFS. */
+  /**
+   * Matches the names of storage whose new volumes may have no lost+found, such as directories, XFS
+   * and ZFS.
+   */
   private static final Pattern MAY_BE_EMPTY = Pattern.compile("path|local|fs|rwx");
 
   @Override
@@ -39,12 +45,12 @@ public final class LogDirIsVolumeRoot implements TemplateRule {
     for (LogDirectory directory : node.logDirectories()) {
       ManifestSet set = reporter.bundle().set();
       StorageClass storageClass = StorageClass.of(set.objects(), directory.storageClass());
-      // The default class differs between clusters.
+      // Trust only an explicit storage class, because the default differs between clusters.
       boolean isEmpty = directory.storageClass().isPresent() && storageClass.isOpenDirectory()
           || fsType(storageClass).equals("xfs")
           || NetworkFilesystem.found(set, node, directory).isPresent();
       if (directory.isOnClaim() && directory.isVolumeRoot() && !isEmpty && !isCleared(node)) {
-        // A PersistentVolume of the bundle is mostly a directory that someone has made.
+        // A non-CSI PersistentVolume in the bundle is usually a manually created directory.
         boolean isDisk = isDisk(storageClass)
             && directory.boundVolumes(set.objects(), node.podName()).stream()
                 .allMatch(each -> each.object().node().at("spec", "csi") != null);
@@ -83,7 +89,7 @@ public final class LogDirIsVolumeRoot implements TemplateRule {
         .orElse("");
   }
 
-  /** Returns whether the pod removes lost+found, as init containers often do, or may do so. */
+  /** Returns whether the pod may remove lost+found, as init containers often do. */
   private static boolean isCleared(KafkaNode node) {
     for (ContainerRun run : node.runs()) {
       boolean isUnderstood = run.runs().stream().allMatch(ScriptRun::isUnderstood)

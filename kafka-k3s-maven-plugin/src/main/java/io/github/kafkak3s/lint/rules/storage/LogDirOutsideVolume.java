@@ -7,7 +7,7 @@ import io.github.kafkak3s.manifests.nodes.KafkaNode;
 import io.github.kafkak3s.manifests.nodes.LogDirectory;
 import io.github.kafkak3s.manifests.objects.Container.Mount;
 
-/** KK6010: a claim is mounted, but Kafka writes to another directory. */
+/** KK6010: reports a pod that mounts a PVC while Kafka writes to a directory outside it. */
 public final class LogDirOutsideVolume implements ClusterRule {
   @Override
   public void check(KafkaCluster cluster, Reporter reporter) {
@@ -23,14 +23,15 @@ public final class LogDirOutsideVolume implements ClusterRule {
     }
   }
 
-  /** Returns whether a directory is only for {@code metadata.log.dir}. */
+  /** Returns whether a directory is used only as {@code metadata.log.dir}. */
   static boolean isMetadata(LogDirectory directory) {
     return directory.fact().name().equals("metadata.log.dir");
   }
 
   private static void covered(Reporter reporter, LogDirectory directory, String volume) {
     Mount mount = directory.mount().orElseThrow();
-    // A runtime that ignores VOLUME has written to the claim: every path must stay where it is.
+    // A runtime that ignores VOLUME may already have written to the PVC, so keep the existing
+    // layout.
     String subPath = (mount.subPath() + "/" + volume.substring(mount.path().length()))
         .replaceAll("/+", "/")
         .replaceFirst("^/", "");
@@ -45,8 +46,8 @@ public final class LogDirOutsideVolume implements ClusterRule {
             "the container runtime mounts an empty directory at the VOLUME and deletes it with "
                 + "the container: every restart loses all records")
         .help(
-            ("add a second mount of the claim, {name: %s, mountPath: %s, %s: %s}, which keeps what"
-                    + " is on it in place")
+            ("add a second mount of the claim, {name: %s, mountPath: %s, %s: %s}, which keeps"
+                    + " the existing data in place")
                 .formatted(
                     mount.volume(),
                     volume,

@@ -13,7 +13,10 @@ import io.github.kafkak3s.manifests.objects.StorageClass;
 import java.util.List;
 import java.util.Optional;
 
-/** KK6016: Kafka deletes and renames open files, which network filesystems do not support well. */
+/**
+ * KK6016: reports log directories on a network filesystem. Kafka deletes and renames open files,
+ * which such filesystems handle poorly.
+ */
 public final class NetworkFilesystem implements TemplateRule {
 
   @Override
@@ -34,7 +37,7 @@ public final class NetworkFilesystem implements TemplateRule {
     }
   }
 
-  /** Where the bundle names a network filesystem, and how. */
+  /** The source location and description of a network filesystem in the bundle. */
   record Found(Place place, String what) {}
 
   /** Returns the network filesystem that a log directory is on, if any. */
@@ -53,7 +56,10 @@ public final class NetworkFilesystem implements TemplateRule {
         : source(volume);
   }
 
-  /** Reads a volume of a pod, or the {@code spec} of a PersistentVolume. */
+  /**
+   * Returns the network filesystem that a pod volume or a PersistentVolume {@code spec} refers to,
+   * if any.
+   */
   private static Optional<Found> source(YamlNode volume) {
     for (YamlMap.Entry source :
         volume instanceof YamlMap map ? map.entries() : List.<YamlMap.Entry>of()) {

@@ -8,13 +8,16 @@ import io.github.kafkak3s.manifests.nodes.KafkaNode;
 import io.github.kafkak3s.manifests.nodes.LogDirectory;
 import java.util.Optional;
 
-/** KK6004: a new volume on a block device belongs to root. */
+/**
+ * KK6004: reports a non-root Kafka that may be unable to write to its volume. A new block volume is
+ * owned by root unless {@code fsGroup} is set.
+ */
 public final class NoFsGroup implements TemplateRule {
   @Override
   public void check(KafkaNode node, Reporter reporter) {
     String user = node.user().orElse("0");
     if (user.equals("0")) {
-      return; // Root, or unknown.
+      return; // The user is root or unknown.
     }
     Optional<OwnerChange> change = OwnerChange.of(node);
     Optional<LogDirectory> onNode = node.logDirectories().stream()
@@ -50,7 +53,10 @@ public final class NoFsGroup implements TemplateRule {
     }
   }
 
-  /** The kubelet changes neither owner nor group of a hostPath (Kubernetes page "Volumes"). */
+  /**
+   * Reports a hostPath log directory, whose owner and group the kubelet never changes (Kubernetes
+   * documentation, "Volumes").
+   */
   private static void checkHostPath(LogDirectory directory, String user, Reporter reporter) {
     reporter
         .at(
@@ -62,7 +68,10 @@ public final class NoFsGroup implements TemplateRule {
             .formatted(user));
   }
 
-  /** Returns whether every user can write to the volume; false for the unknown default class. */
+  /**
+   * Returns whether the volume is world-writable. Returns false for the default storage class,
+   * which is unknown.
+   */
   private static boolean isOpen(ManifestModel bundle, LogDirectory directory) {
     return directory.storageClass().isPresent()
         && bundle.storageClass(directory.storageClass()).isOpenDirectory();

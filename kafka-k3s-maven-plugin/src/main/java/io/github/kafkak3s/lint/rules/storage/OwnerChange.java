@@ -14,16 +14,16 @@ import java.util.Optional;
 import java.util.Set;
 
 /**
- * An init container's change of the owner or permissions of a log directory's volume.
+ * An init container command that changes the owner or permissions of a log directory's volume.
  *
  * @param container the container's name
- * @param user the uid of the new owner; empty if unknown, or if other users got access too
- * @param place the command
+ * @param user the uid of the new owner, or empty if it is unknown or other users also get access
+ * @param place the source location of the command
  */
 record OwnerChange(String container, Optional<String> user, Place place) {
   private static final Set<String> PROGRAMS = Set.of("chown", "chmod", "setfacl");
 
-  /** Returns the last change by the init containers of a node. */
+  /** Returns the last ownership or permission change that a node's init containers make. */
   static Optional<OwnerChange> of(KafkaNode node) {
     Optional<OwnerChange> last = Optional.empty();
     for (ContainerRun run : node.runs()) {
@@ -47,7 +47,7 @@ record OwnerChange(String container, Optional<String> user, Place place) {
         .anyMatch(mount -> holdsLogs(node, mount));
   }
 
-  /** Returns the uid in {@code chown -R 1000:1000 /data}. */
+  /** Returns the uid from a command such as {@code chown -R 1000:1000 /data}. */
   private static Optional<String> userIn(Command command) {
     return command.arguments().stream()
         .map(ShellText::raw)

@@ -8,17 +8,23 @@ import java.util.Set;
 import java.util.regex.Pattern;
 
 /**
- * A mount in a Kafka container of a volume that survives the pod.
+ * A Kafka container's mount of a volume that outlives the pod.
  *
- * @param displayName the volume, for messages
+ * @param displayName the volume, as shown in messages
  */
 record PersistentMount(Mount mount, String displayName) {
   private static final Set<String> SOURCES = Set.of("hostPath", "nfs", "iscsi", "csi");
 
-  /** Sockets, clocks and certificates of the node are mounted from a hostPath too. */
+  /**
+   * Matches mount paths that suggest data. A hostPath may instead provide the node's sockets, clock
+   * or certificates.
+   */
   private static final Pattern FOR_DATA = Pattern.compile("(?i)data|kafka-?logs|kafka/?$");
 
-  /** Returns the first mount for data: of a claim, or of another volume by its path. */
+  /**
+   * Returns the first data mount, which is either a PVC or another persistent volume whose mount
+   * path suggests data.
+   */
   static Optional<PersistentMount> of(KafkaNode node) {
     Workload workload = node.workload();
     for (Mount mount : node.container().mounts()) {

@@ -7,7 +7,10 @@ import io.github.kafkak3s.manifests.ManifestModel;
 import io.github.kafkak3s.manifests.objects.Workload;
 import java.util.Optional;
 
-/** KK6007: ReadWriteOnce allows several pods on one node to mount a volume. */
+/**
+ * KK6007: reports {@code ReadWriteOnce} PVCs, which several pods on the same node can mount at
+ * once.
+ */
 public final class ReadWriteOnce implements WorkloadRule {
   @Override
   public void check(Workload workload, Reporter reporter) {
@@ -26,7 +29,10 @@ public final class ReadWriteOnce implements WorkloadRule {
     }
   }
 
-  /** Only CSI drivers support ReadWriteOncePod, and node-local provisioners are none. */
+  /**
+   * Returns whether a storage class is node-local. Such provisioners are not CSI drivers, so they
+   * do not support ReadWriteOncePod.
+   */
   private static boolean isNodeLocal(ManifestModel bundle, String written) {
     return !written.isEmpty() && bundle.storageClass(Optional.of(written)).isNodeLocal();
   }

@@ -12,7 +12,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 
-/** KK6009: a log directory belongs to one Kafka node. */
+/** KK6009: reports Kafka nodes that share a log directory. */
 public final class SharedClaim implements LintRule {
   @Override
   public void check(ManifestModel bundle, Reporter reporter) {

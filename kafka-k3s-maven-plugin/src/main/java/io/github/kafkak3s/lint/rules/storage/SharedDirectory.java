@@ -11,19 +11,22 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * A log directory on a claim or hostPath that several pods can mount; equal for pods that use the
- * same one.
+ * A log directory on a PVC or hostPath that several pods can mount. Instances are equal if they
+ * refer to the same directory.
  *
  * @param source {@code persistentVolumeClaim} or {@code hostPath}
- * @param namespace the namespace of a claim; empty for a hostPath
- * @param name the claim's name, or the path on the node
- * @param below the directory in the volume
+ * @param namespace the namespace of the PVC, or an empty string for a hostPath
+ * @param name the name of the PVC, or the path on the node
+ * @param below the directory within the volume
  */
 record SharedDirectory(String source, String namespace, String name, String below) {
   private static final String CLAIM = "persistentVolumeClaim";
   private static final String HOST_PATH = "hostPath";
 
-  /** Returns the log directories of a node that are not on claim templates. */
+  /**
+   * Returns a node's log directories that are on a named PVC or a hostPath rather than a claim
+   * template.
+   */
   static List<SharedDirectory> of(KafkaNode node) {
     List<SharedDirectory> shared = new ArrayList<>();
     for (LogDirectory directory : node.logDirectories()) {
@@ -53,7 +56,7 @@ record SharedDirectory(String source, String namespace, String name, String belo
     return source.equals(HOST_PATH);
   }
 
-  /** Returns its place in the pod template of a node. */
+  /** Returns the source location of this directory's volume in a node's pod template. */
   Optional<Place> place(KafkaNode node) {
     for (YamlMap volume : node.workload().volumes()) {
       if (volume.at(source, isHostPath() ? "path" : "claimName") instanceof YamlScalar value
@@ -64,7 +67,7 @@ record SharedDirectory(String source, String namespace, String name, String belo
     return Optional.empty();
   }
 
-  /** Returns its name for a message. */
+  /** Returns the volume's type and name, for use in messages. */
   String displayName() {
     return (isHostPath() ? "hostPath " : "PersistentVolumeClaim ") + name;
   }

@@ -9,7 +9,7 @@ import io.github.kafkak3s.manifests.nodes.KafkaNode;
 import io.github.kafkak3s.manifests.objects.Container.Mount;
 import java.util.Optional;
 
-/** KK6017: the garbage collector's log can exceed the limit of its volume. */
+/** KK6017: reports a GC log that can outgrow the size limit of its volume. */
 public final class SmallScratchVolume implements TemplateRule {
   private static final String LIMIT = "sizeLimit";
 
@@ -41,7 +41,7 @@ public final class SmallScratchVolume implements TemplateRule {
       KafkaNode node, GcLog log, YamlNode limit, String what, Reporter reporter) {
     Optional<Quantity> quantity = Quantity.parse(limit.textAt());
     if (quantity.filter(each -> each.mebibytes() < log.mebibytes()).isPresent()) {
-      // The current file and four older ones.
+      // Divide the limit among the current file and four rotated files.
       long size = Math.min(16, quantity.get().mebibytes() / 5);
       reporter
           .at(

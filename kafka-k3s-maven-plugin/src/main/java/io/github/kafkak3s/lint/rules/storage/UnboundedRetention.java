@@ -13,14 +13,17 @@ import java.math.BigDecimal;
 import java.util.List;
 import java.util.Optional;
 
-/** KK6002: retention by time alone can fill the disk. */
+/**
+ * KK6002: reports retention settings that can fill the disk, such as time-based retention without a
+ * size limit.
+ */
 public final class UnboundedRetention implements LintRule {
   private static final String BYTES = "log.retention.bytes";
   private static final long MEBI = 1L << 20;
 
   @Override
   public void check(ManifestModel bundle, Reporter reporter) {
-    // With several clusters, it is unknown which of them a script connects to.
+    // If the bundle has several clusters, it is unknown which cluster a script connects to.
     List<TopicCall> created = bundle.clusters().size() == 1 ? bundle.topicCalls() : List.of();
     for (KafkaNode node : bundle.firstNodes()) {
       Options options = node.declared();
@@ -46,8 +49,8 @@ public final class UnboundedRetention implements LintRule {
   }
 
   /**
-   * Kafka never deletes the active segment, so a partition needs its limit and one segment more.
-   * The metadata log is on the same disk.
+   * Reports size limits that exceed the disk. Each partition needs its retention size plus the
+   * active segment, which Kafka never deletes, and the metadata log shares the disk.
    */
   private static void tooLarge(
       ManifestModel bundle, List<TopicCall> created, KafkaNode node, Reporter reporter) {
@@ -63,7 +66,8 @@ public final class UnboundedRetention implements LintRule {
     double needed = 0;
     for (TopicCall call : created) {
       Optional<Long> own = call.option("retention.bytes");
-      // The disk has only a part of a tiered topic, and of a compacted one what its keys need.
+      // Skip tiered topics, which are only partly on disk, and compacted topics, whose size depends
+      // on their keys.
       if (call.text().contains("remote.storage.enable=true")
           || call.text().contains("compact")
               && call.text().contains("cleanup.policy=")
@@ -86,7 +90,7 @@ public final class UnboundedRetention implements LintRule {
                     .formatted(call.topic().orElse("a topic")))
             .consequence(
                 "if it grows faster than expected, it fills the disk, and the broker exits")
-            .help("set retention.bytes to the most that a partition may have");
+            .help("set retention.bytes to the maximum size of a partition");
       }
     }
     // Any client may create a topic with default settings.
@@ -123,13 +127,16 @@ public final class UnboundedRetention implements LintRule {
     }
   }
 
-  /** Returns the size of the metadata log: its limit and the active segment. */
+  /** Returns the maximum size of the metadata log: its retention size plus the active segment. */
   private static BigDecimal metadata(Options options) {
     return BigDecimal.valueOf(options.number("metadata.max.retention.bytes").orElse(0L))
         .multiply(BigDecimal.valueOf(2));
   }
 
-  /** An idle controller of Kafka 4.3.1 writes 12 MB a day. */
+  /**
+   * Reports a controller disk that is too small for the metadata log. An idle Kafka 4.3.1
+   * controller writes 12 MB a day.
+   */
   private static void metadataTooLarge(KafkaNode node, Reporter reporter) {
     BigDecimal needed = metadata(node.declared());
     Optional<BigDecimal> disk = disk(node);
@@ -145,7 +152,7 @@ public final class UnboundedRetention implements LintRule {
     }
   }
 
-  /** Returns the total size of a node's disks; empty if one is unknown. */
+  /** Returns the total size of a node's disks, or empty if any size is unknown. */
   private static Optional<BigDecimal> disk(KafkaNode node) {
     BigDecimal disk = BigDecimal.ZERO;
     for (LogDirectory directory : node.logDirectories()) {

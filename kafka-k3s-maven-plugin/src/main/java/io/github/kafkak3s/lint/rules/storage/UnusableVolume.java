@@ -24,7 +24,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 
-/** KK6014: claims and volumes that cannot bind, or that no pod uses. */
+/** KK6014: reports PVCs and PersistentVolumes that cannot bind or that no pod uses. */
 public final class UnusableVolume implements LintRule {
   private static final String CLASS = "storageClassName";
   private static final Set<String> ONCE = Set.of("ReadWriteOnce", "ReadWriteOncePod");
@@ -52,13 +52,13 @@ public final class UnusableVolume implements LintRule {
   }
 
   /**
-   * A claim or claim template.
+   * A PVC or a claim template.
    *
-   * @param displayName its kind and name
-   * @param namespace its namespace; empty if not set
-   * @param name its name; for a template the common prefix of its claims
-   * @param spec its {@code spec}
-   * @param pods the number of claims
+   * @param displayName the kind and name, as shown in messages
+   * @param namespace the namespace, or an empty string if it is not set
+   * @param name the PVC's name, or for a template the common prefix of its PVCs
+   * @param spec the PVC {@code spec}
+   * @param pods the number of PVCs
    */
   private record Claim(
       String displayName, String namespace, String name, YamlMap spec, int pods, K8sObject object) {
@@ -91,7 +91,9 @@ public final class UnusableVolume implements LintRule {
       return !object.is("PersistentVolumeClaim");
     }
 
-    /** Returns whether it is the claim of this name, or the template that creates it. */
+    /**
+     * Returns whether this is the PVC with the given name, or the template that creates that PVC.
+     */
     boolean isNamed(String otherNamespace, String otherName) {
       boolean isMatch = isTemplate() ? otherName.startsWith(name) : otherName.equals(name);
       return isMatch && K8sObject.maybeSameNamespace(namespace, otherNamespace);
@@ -111,7 +113,10 @@ public final class UnusableVolume implements LintRule {
     }
   }
 
-  /** A node-local volume must wait for the scheduler; the default is {@code Immediate}. */
+  /**
+   * Reports a node-local storage class with {@code Immediate} binding, which is the default.
+   * Node-local volumes must wait until the pod is scheduled.
+   */
   private static void binding(K8sObject object, Reporter reporter) {
     StorageClass storageClass = new StorageClass(object.name(), Optional.of(object));
     String mode = object.node().textAt("volumeBindingMode");
@@ -132,7 +137,10 @@ public final class UnusableVolume implements LintRule {
     }
   }
 
-  /** Reports what K3s' provisioner rejects (rancher/local-path-provisioner, provisioner.go). */
+  /**
+   * Reports PVC settings that the K3s local-path provisioner rejects
+   * (rancher/local-path-provisioner, provisioner.go).
+   */
   private static void unsupported(Claim claim, ManifestSet set, Reporter reporter) {
     String name = claim.spec().textAt(CLASS);
     boolean isLocalPath = !name.isEmpty()
@@ -166,7 +174,8 @@ public final class UnusableVolume implements LintRule {
   }
 
   /**
-   * Checks a claim against the volume in its {@code volumeName}, the only one that it can bind to.
+   * Checks that a PVC can bind to the volume that its {@code volumeName} names, which is its only
+   * candidate.
    */
   private static void bind(Claim claim, K8sObject volume, Reporter reporter) {
     if (!(volume.node().at("spec") instanceof YamlMap of)) {
@@ -265,7 +274,10 @@ public final class UnusableVolume implements LintRule {
     return asked.isEmpty() || capacity.isEmpty() || capacity.get().compareTo(asked.get()) >= 0;
   }
 
-  /** Returns whether no operator or other bundle may use the claims and volumes. */
+  /**
+   * Returns whether the bundle defines all pods, so that no operator or other bundle can be using
+   * its PVCs and volumes.
+   */
   private static boolean hasAllPods(Reporter reporter) {
     return reporter.hasAll("Pod")
         && reporter.bundle().set().objects().stream()

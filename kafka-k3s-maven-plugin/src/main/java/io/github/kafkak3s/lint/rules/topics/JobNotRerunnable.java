@@ -13,14 +13,14 @@ import java.util.List;
 import java.util.Optional;
 import java.util.regex.Pattern;
 
-/** KK3111: a Job that cannot run again, or completes although a command failed. */
+/** KK3111: reports a Job that cannot run again, or that completes even though a command failed. */
 public final class JobNotRerunnable implements LintRule {
   private static final String HOOK = "argocd.argoproj.io/hook";
   private static final String ADD_SERVER =
       "add --bootstrap-server <service>:<port> with the Service of the brokers";
   private static final String FORCE = "kustomize.toolkit.fluxcd.io/force";
 
-  /** A name that ends with a hash of the content: letters and at least one digit. */
+  /** Matches a name that ends with a content hash of at least six characters, including a digit. */
   private static final Pattern HASHED = Pattern.compile(".*-(?=[a-z]*[0-9])[a-z0-9]{6,}");
 
   @Override
@@ -65,8 +65,9 @@ public final class JobNotRerunnable implements LintRule {
   }
 
   /**
-   * Where the Job cannot complete before Kafka responds, a command fails only by an event of its
-   * own. Otherwise the first one runs before Kafka does.
+   * Reports a command whose failure the script ignores. If the Job cannot complete until Kafka
+   * responds, the command fails only in unusual cases. Otherwise it can run, and fail unnoticed,
+   * before Kafka is up.
    */
   private static void hidden(JobScript.Hidden hidden, JobScript script, Reporter reporter) {
     boolean needsKafka = script.waits() || script.failsWithoutKafka();
@@ -102,7 +103,7 @@ public final class JobNotRerunnable implements LintRule {
     }
   }
 
-  /** Returns whether Argo CD or Flux recreates the Job at each sync. */
+  /** Returns whether Argo CD or Flux recreates the Job on each sync. */
   private static boolean isReplaced(K8sObject job) {
     String hook = job.annotations().getOrDefault(HOOK, "");
     return !hook.isEmpty() && !hook.equals("Skip")

@@ -12,10 +12,10 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /**
- * A script in the command of a Job.
+ * A shell script in the command of a Job.
  *
- * @param text the script
- * @param run what it does
+ * @param text the script's source
+ * @param run the result of interpreting the script
  */
 record JobScript(String text, ScriptRun run) {
   private static final Pattern CHANGING =
@@ -30,13 +30,13 @@ record JobScript(String text, ScriptRun run) {
   /**
    * A command whose failure the script ignores.
    *
-   * @param program its name
-   * @param place where it is called
-   * @param why the reason, in words
+   * @param program the program's name
+   * @param place the source location of the call
+   * @param why the reason that the failure is ignored, as shown in messages
    */
   record Hidden(String program, Place place, String why) {}
 
-  /** Returns the scripts behind {@code sh -c} of a workload's containers. */
+  /** Returns the {@code sh -c} scripts of a workload's containers. */
   static List<JobScript> of(Workload workload) {
     return workload.containers().stream()
         .flatMap(container -> ContainerScript.of(container).stream())
@@ -44,19 +44,19 @@ record JobScript(String text, ScriptRun run) {
         .toList();
   }
 
-  /** Returns whether it changes the cluster with Kafka's tools. */
+  /** Returns whether the script calls a Kafka tool that can modify the cluster. */
   boolean callsKafka() {
     return run.commands().stream().anyMatch(JobScript::isChanging);
   }
 
-  /** Returns whether it may wait in a loop. */
+  /** Returns whether the script may wait in a loop. */
   boolean waits() {
     return LOOP.matcher(text).find() || !run.isUnderstood();
   }
 
   /**
-   * Returns whether the Job fails as long as no broker responds: the script ends with a call of one
-   * of Kafka's tools.
+   * Returns whether the Job fails as long as no broker responds, because a failing Kafka tool ends
+   * the script.
    */
   boolean failsWithoutKafka() {
     return run.commands().stream()
@@ -65,7 +65,7 @@ record JobScript(String text, ScriptRun run) {
         .anyMatch(command -> command.program().known().flatMap(KafkaTool::of).isPresent());
   }
 
-  /** Returns the first call of one of Kafka's tools whose failure the script ignores. */
+  /** Returns the first call to a Kafka tool whose failure the script ignores. */
   Optional<Hidden> hidden() {
     boolean isBare = BARE_WAIT.matcher(text).find() && !WAIT_FOR.matcher(text).find();
     for (Command command : run.commands()) {
@@ -85,8 +85,8 @@ record JobScript(String text, ScriptRun run) {
   }
 
   /**
-   * Returns whether the script ends with a check that fails if the topic does not exist:
-   * kafka-topics --describe, or a search for its name in the list.
+   * Returns whether the script later fails if the topic does not exist, by running {@code
+   * kafka-topics --describe} or by searching the topic list for its name.
    */
   private boolean isCheckedLater(Command changing) {
     Optional<String> topic = topic(changing);

@@ -10,16 +10,19 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 
-/** A call of {@code kafka-topics} that always fails. */
+/** Detects calls to {@code kafka-topics} that always fail. */
 final class RefusedCall {
-  /** Options that Kafka 3.0 removed, or of other tools. */
+  /** Options that Kafka 3.0 removed or that belong to other tools. */
   private static final Set<String> REMOVED = Set.of("--zookeeper", "--broker-list");
 
   private static final String SERVER = "--bootstrap-server";
 
   private RefusedCall() {}
 
-  /** Returns what is wrong with a call, in words; with options, by the release of the nodes. */
+  /**
+   * Returns an error message if the call always fails. Topic configs are validated against the
+   * nodes' Kafka release.
+   */
   static Optional<String> of(Command command, List<KafkaNode> nodes) {
     if (!command.name().matches("kafka-topics(\\.sh)?")) {
       return Optional.empty();
@@ -48,7 +51,10 @@ final class RefusedCall {
     return hasServer ? Optional.empty() : Optional.of("kafka-topics is called without " + SERVER);
   }
 
-  /** Checks a name or option of a topic, unless it has a placeholder that a tool may fill in. */
+  /**
+   * Validates a topic name or topic config, unless it contains a placeholder that a tool may fill
+   * in.
+   */
   private static Optional<String> ofTopic(String given, List<KafkaNode> nodes) {
     if (given.matches("--topic=(?![\\w.-]{1,249}$)[^${<%@]+")) {
       return Optional.of("a topic name has only letters, digits, '.', '_' and '-', at most 249");

@@ -1,2 +1,2 @@
-/** Rules KK31xx: Jobs that create topics. */
+/** Topic rules (KK31xx): Jobs that create topics. */
 package io.github.kafkak3s.lint.rules.topics;
