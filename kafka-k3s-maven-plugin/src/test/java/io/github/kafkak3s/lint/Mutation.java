@@ -14,6 +14,7 @@ import java.util.TreeSet;
 /**
  * A test bundle that is defined as a set of edits to another bundle. The file {@code
  * lint/cases/<ID>.txt} holds the mutations of one rule:
+ *
  * <pre>
  * == environment: the id is a constant
  * nodes=servers=1,agents=2
@@ -28,8 +29,8 @@ import java.util.TreeSet;
  * <p>The heading names the base, which is a {@link MutationBase} or an earlier bundle in the file,
  * and then the mutation. If the base is omitted, the previous mutation's base is used.
  *
- * <p>Lines after {@code @ <file>} are {@link LineEdits} of that file, which may be new, and {@code
- * @- <file>} deletes a file. Edits before the first {@code @} apply to {@code kafka.yaml}. Markers
+ * <p>{@code @- <file>} deletes a file. Lines after {@code @ <file>} are {@link LineEdits} of that
+ * file, which may be new. Edits before the first {@code @} apply to {@code kafka.yaml}. Markers
  * list the expected findings, as in a {@link RuleCase}. All other lines are {@code
  * intent.properties} settings that override the base's settings.
  *
