@@ -1,6 +1,6 @@
 /**
- * What a bundle of manifests will run: its objects, pods, effective Kafka options, quorum and
- * addresses, each fact with its place. What cannot be known is said to be unknown; nothing is
- * guessed. Judges nothing.
+ * Models a bundle of manifests: its objects, pods, effective Kafka configuration, quorum and
+ * addresses, each with a source location. Values that cannot be determined are marked as unknown
+ * instead of guessed. This package contains no lint rules.
  */
 package io.github.kafkak3s.manifests;

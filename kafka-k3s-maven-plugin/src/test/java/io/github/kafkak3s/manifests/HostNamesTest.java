@@ -11,9 +11,12 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/** What host names lead to, as the pods of a bundle see them. */
+/** Tests how host names resolve from the pods of a bundle. */
 class HostNamesTest {
-  /** Namespace, Service and StatefulSet have one name, and two pods have Services of theirs. */
+  /**
+   * The namespace, a Service and the StatefulSet are all named "kafka", and one pod has its own
+   * Service.
+   */
   private static final String ONE_NAME = """
       apiVersion: v1
       kind: Service

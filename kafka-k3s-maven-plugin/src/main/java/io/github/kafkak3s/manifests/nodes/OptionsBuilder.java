@@ -19,7 +19,10 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.function.Function;
 
-/** Collects the options of one node in one view; what is added later wins. */
+/**
+ * Builds the declared or effective configuration of one node. Later sources override earlier
+ * sources.
+ */
 final class OptionsBuilder {
   private static final String PROVIDERS = "config.providers";
 
@@ -30,10 +33,10 @@ final class OptionsBuilder {
   private boolean complete = true;
 
   /**
-   * Begins a view.
+   * Creates a builder.
    *
-   * @param isMeant whether a placeholder that nothing expands counts as the value meant
-   * @param namespace what is known of the pod's namespace where the bundle does not name it
+   * @param isMeant whether to resolve unexpanded placeholders to their intended values
+   * @param namespace the inferred namespace of the pod, if the manifest does not specify it
    */
   OptionsBuilder(Environment environment, boolean isMeant, Optional<UnsetNamespace> namespace) {
     this.environment = environment;
@@ -41,12 +44,12 @@ final class OptionsBuilder {
     this.namespace = namespace;
   }
 
-  /** Says that some source cannot be read. */
+  /** Records that a config source could not be read. */
   void incomplete() {
     complete = false;
   }
 
-  /** Adds what a properties file says. */
+  /** Adds the entries of a properties file. */
   void file(Properties file, OptionOrigin origin) {
     boolean hasEnvProvider = hasEnvProvider(file);
     for (Entry entry : file.entries()) {
@@ -90,11 +93,12 @@ final class OptionsBuilder {
         : hasEnvProvider ? Placeholders.meant(text, environment) : ShellText.unknown();
   }
 
-  /** Adds the variables that an image makes an option of. */
+  /** Adds the environment variables that the image converts to properties. */
   void environment(Function<String, Optional<String>> option) {
     complete &= environment.complete();
     List<Variable> variables = new ArrayList<>(environment.all());
-    // Of two names for an option, Bitnami's entrypoint copies the short one over the usual one.
+    // If a property is set under both names, Bitnami's entrypoint prefers the short name to
+    // KAFKA_CFG_*.
     variables.sort(Comparator.comparing(variable -> !variable.name().startsWith("KAFKA_CFG_")));
     for (Variable variable : variables) {
       option
@@ -112,7 +116,7 @@ final class OptionsBuilder {
     }
   }
 
-  /** Adds the {@code --override name=value} of a command line. */
+  /** Adds the {@code --override name=value} arguments of a command line. */
   void overrides(List<LocatedWord> arguments) {
     for (int i = 0; i < arguments.size(); i++) {
       String word = arguments.get(i).displayName();
@@ -125,7 +129,7 @@ final class OptionsBuilder {
         pair = arguments.get(i);
         text = pair.text().shown(ConfigFile.UNKNOWN_PART).substring("--override=".length());
       } else if (arguments.get(i).known().isEmpty()) {
-        // It may hold any override.
+        // An unknown argument could be any override.
         complete = false;
       }
       int equals = text.indexOf('=');
@@ -149,12 +153,11 @@ final class OptionsBuilder {
         facts.putIfAbsent(name, NodeOption.unwritten(name, value, place, OptionOrigin.IMAGE)));
   }
 
-  /** Returns an option as far as it is collected. */
+  /** Returns the current value of a property. */
   Optional<NodeOption> get(String name) {
     return Optional.ofNullable(facts.get(name));
   }
 
-  /** Returns whether nothing is collected yet. */
   boolean isEmpty() {
     return facts.isEmpty();
   }
@@ -168,7 +171,6 @@ final class OptionsBuilder {
     facts.put(fact.name(), text == fact.text() ? fact : fact.with(text));
   }
 
-  /** Ends the view. */
   Options build(OptionCatalogue catalogue, Place placeOfAbsent) {
     return new Options(facts, catalogue, complete, placeOfAbsent);
   }

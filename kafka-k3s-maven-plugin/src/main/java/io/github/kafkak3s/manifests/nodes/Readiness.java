@@ -10,7 +10,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.regex.Pattern;
 
-/** The conditions for a pod to become ready. */
+/** Analyzes the conditions under which a Kafka pod becomes ready. */
 public final class Readiness {
   /** The readiness probe starts only after the startup probe has passed. */
   private static final List<String> PROBES = List.of("startupProbe", "readinessProbe");
@@ -18,8 +18,8 @@ public final class Readiness {
   private Readiness() {}
 
   /**
-   * Returns the probe that passes only with a quorum: a broker opens its listeners after it has
-   * registered with the controllers, while a controller listener opens immediately.
+   * Returns a probe that can pass only once there is a quorum, if any. A broker opens its listeners
+   * only after registering with the controllers, whereas a controller listener opens immediately.
    */
   public static Optional<Probe> waitsForQuorum(KafkaNode node) {
     for (String field : PROBES) {
@@ -32,8 +32,8 @@ public final class Readiness {
   }
 
   /**
-   * Returns the Service that a pod needs to find its voters and that never publishes the pod: it
-   * would have to be ready first, and is only with a quorum.
+   * Returns the Service that causes a startup deadlock, if any. The pod needs the Service to reach
+   * its voters, the Service publishes only ready pods, and the pod needs a quorum to become ready.
    */
   public static Optional<Service> neverPublishes(KafkaNode node, ClusterDns dns) {
     if (node.voters().isEmpty() || waitsForQuorum(node).isEmpty()) {

@@ -11,12 +11,12 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /**
- * The Kafka release that an image is judged as.
+ * Determines the Kafka release that an image is checked against.
  *
- * @param isKnown whether the tag tells this release, or its line
+ * @param isKnown whether the tag identifies this release or its minor version
  */
 public record ReleaseReader(KafkaRelease release, boolean isKnown) {
-  /** What a node in ZooKeeper mode is judged as where its image does not tell the release. */
+  /** The release assumed for a node in ZooKeeper mode whose image tag has no Kafka version. */
   static final ReleaseReader LAST_WITH_ZOOKEEPER =
       new ReleaseReader(KafkaReleases.lastBefore(Threshold.KRAFT_ONLY), false);
 
@@ -24,9 +24,9 @@ public record ReleaseReader(KafkaRelease release, boolean isKnown) {
       Pattern.compile("v?(?:2[.]1[23]-)?+([0-9.]*?)[.]?(?![0-9.])");
 
   /**
-   * Reads the tag: {@code 4.1.0}, {@code 3.9.0-debian-12-r1}, {@code 2.13-3.9.0}; Confluent's
-   * numbers by its own table, 7.x being 3.x. {@code latest} is the newest release known. Where a
-   * release is declared, the tag only tells which patch release of its line it is.
+   * Parses image tags such as {@code 4.1.0}, {@code 3.9.0-debian-12-r1} and {@code 2.13-3.9.0}.
+   * Confluent versions are mapped to Kafka versions (7.x is 3.x), and {@code latest} is the newest
+   * known release. If a release is declared, the tag only selects the patch version.
    */
   public static ReleaseReader of(ImageRef image, Optional<KafkaRelease> declared) {
     if (declared.isPresent()) {
@@ -50,8 +50,8 @@ public record ReleaseReader(KafkaRelease release, boolean isKnown) {
   }
 
   /**
-   * Returns whether nothing tells the release: neither a number in the tag, nor that it is the
-   * newest of an image that is still updated.
+   * Returns whether the release is a guess: the tag has no version and is not {@code latest} of a
+   * known image.
    */
   boolean isGuess(ImageRef image) {
     String version = image.tag().map(ReleaseReader::version).orElse("");
@@ -61,7 +61,7 @@ public record ReleaseReader(KafkaRelease release, boolean isKnown) {
             : !mayBeKafka(version));
   }
 
-  /** Returns whether the tag tells a release that is older than a threshold. */
+  /** Returns whether the image tag names a release older than the threshold. */
   static boolean isBefore(Threshold threshold, ImageRef image) {
     String[] numbers = image.tag().map(ReleaseReader::version).orElse("").split("[.]");
     int line = numbers.length < 2 ? -1 : Digits.number(numbers[1], 3);
@@ -97,7 +97,7 @@ public record ReleaseReader(KafkaRelease release, boolean isKnown) {
   }
 
   /**
-   * An image of one's own is numbered as one likes: only what looks like a Kafka release counts.
+   * Custom images can use any versioning, so accept only numbers that look like a Kafka release.
    */
   private static boolean mayBeKafka(String version) {
     int major = major(version);
@@ -108,7 +108,10 @@ public record ReleaseReader(KafkaRelease release, boolean isKnown) {
     return Math.max(0, Digits.number(version.split("[.]", 2)[0], 3));
   }
 
-  /** Returns the numbers of a tag: {@code v3.7.0-alpine} is 3.7.0, {@code 2.13-3.9.0} is 3.9.0. */
+  /**
+   * Extracts the version from a tag: 3.7.0 from {@code v3.7.0-alpine}, or 3.9.0 from {@code
+   * 2.13-3.9.0}.
+   */
   private static String version(String tag) {
     Matcher version = VERSION.matcher(tag);
     return version.lookingAt() ? version.group(1) : "";

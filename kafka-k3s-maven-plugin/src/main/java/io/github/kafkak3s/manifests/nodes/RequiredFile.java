@@ -8,12 +8,12 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * A file that a node's environment names, and without which it does not start: the login file of a
- * JVM, and what the entrypoints of apache/kafka and cp-kafka want below {@code /etc/kafka/secrets}
- * where they advertise SSL (their {@code configure} scripts).
+ * A file that an environment variable names and that Kafka needs in order to start. This is either
+ * the JVM's JAAS file, or a file in {@code /etc/kafka/secrets} that the {@code configure} script of
+ * apache/kafka and cp-kafka requires for SSL listeners.
  *
- * @param path where it is looked for
- * @param by the variable that names it
+ * @param path the expected path of the file
+ * @param by the variable that names the file
  */
 public record RequiredFile(String path, Variable by) {
   private static final String LOGIN = "-Djava.security.auth.login.config=";
@@ -23,7 +23,7 @@ public record RequiredFile(String path, Variable by) {
   private static final List<String> TRUST =
       List.of("TRUSTSTORE_FILENAME", "TRUSTSTORE_CREDENTIALS");
 
-  /** Returns those of a node; none where its image is not known. */
+  /** Returns the files that a node requires, or an empty list if its image is unknown. */
   public static List<RequiredFile> of(KafkaNode node) {
     List<RequiredFile> files = new ArrayList<>();
     if (node.image().takesEveryVariable()) {
@@ -35,7 +35,10 @@ public record RequiredFile(String path, Variable by) {
     return List.copyOf(files);
   }
 
-  /** Returns the login file of a node that needs one; none where its image is not known. */
+  /**
+   * Returns the JAAS file that a node requires. Returns empty if it needs none or its image is
+   * unknown.
+   */
   static Optional<RequiredFile> login(KafkaNode node) {
     boolean isKnown = node.image().takesEveryVariable();
     Optional<Variable> options = node.environment().get("KAFKA_OPTS");

@@ -13,8 +13,9 @@ import java.util.Set;
 import java.util.regex.Pattern;
 
 /**
- * Reads the roles of a node; where {@code process.roles} is absent, from the rest: named among the
- * voters is a controller, a listener outside of {@code controller.listener.names} makes a broker.
+ * Determines the roles of a Kafka node. If {@code process.roles} is unset, a node listed as a voter
+ * is a controller, and a node with a listener outside {@code controller.listener.names} is a
+ * broker.
  */
 final class RoleReader {
   private static final Pattern NOT_LETTERS = Pattern.compile("[^a-z]+");
@@ -22,8 +23,8 @@ final class RoleReader {
   private RoleReader() {}
 
   /**
-   * Reads the roles of an image of one's own, which alone knows its options: from them, a variable
-   * such as {@code KAFKA_ROLE}, or the names that people give.
+   * Infers the roles for a custom image from {@code process.roles}, a variable such as {@code
+   * KAFKA_ROLE}, or the workload and container names.
    */
   static Set<Role> readOwnImage(Options options, ResolvedPod node) {
     Set<Role> roles = written(options);

@@ -7,10 +7,10 @@ import java.util.List;
 import java.util.Set;
 
 /**
- * The static quorum as a node has it written.
+ * The quorum voters configured on a node.
  *
- * @param fact the option {@code controller.quorum.voters}
- * @param voters its entries in order
+ * @param fact the config property that defines the voters, usually {@code controller.quorum.voters}
+ * @param voters the voters, in order
  */
 public record Voters(NodeOption fact, List<Voter> voters) {
   public Set<Integer> ids() {

@@ -1,5 +1,5 @@
 /**
- * What a started Kafka node is: its options, listeners, disks, voters, and the cluster that it
- * forms.
+ * Models running Kafka nodes: their configuration, listeners, disks and voters, and the clusters
+ * they form.
  */
 package io.github.kafkak3s.manifests.nodes;

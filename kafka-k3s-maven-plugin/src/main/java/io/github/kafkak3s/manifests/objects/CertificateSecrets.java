@@ -5,18 +5,22 @@ import java.util.Set;
 import java.util.TreeSet;
 import java.util.function.Predicate;
 
-/** The Secrets with certificates that pods of compiled manifests mount. */
+/** Finds the TLS Secrets that generated pods mount. */
 public final class CertificateSecrets {
   private CertificateSecrets() {}
 
   /**
-   * Returns the names of those with the nodes' certificates, which the goal {@code secrets} makes.
+   * Returns the names of the Secrets with node certificates, which the {@code secrets} goal
+   * creates.
    */
   public static Set<String> ofNodes(Collection<Workload> workloads) {
     return names(workloads, volume -> volume.equals("tls"));
   }
 
-  /** Returns the names of those that listeners have for themselves, which are issued elsewhere. */
+  /**
+   * Returns the names of the Secrets with listener-specific certificates, which are issued
+   * externally.
+   */
   public static Set<String> ofListeners(Collection<Workload> workloads) {
     Set<String> names = names(workloads, volume -> volume.startsWith("tls-"));
     names.removeAll(ofNodes(workloads));

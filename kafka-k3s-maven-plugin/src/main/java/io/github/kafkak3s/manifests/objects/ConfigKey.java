@@ -12,17 +12,17 @@ import java.util.Optional;
 /**
  * One key of a ConfigMap or Secret.
  *
- * @param object what holds it
- * @param scalar the text as written; lines of a block have places of their own
- * @param text the text that pods see; empty where it is bytes, or not base64
+ * @param object the ConfigMap or Secret
+ * @param scalar the value as written; each line of a block scalar has its own location
+ * @param text the decoded value that pods see, or empty if it is binary or invalid base64
  */
 public record ConfigKey(
     K8sObject object, String key, Place keyPlace, YamlScalar scalar, Optional<String> text) {
-  /** So many characters of base64 are 48 bytes. */
+  /** The number of base64 characters (48 bytes) to inspect for binary content. */
   private static final int START = 64;
 
   /**
-   * Returns the keys of a ConfigMap or Secret in order; {@code stringData} wins over {@code data}.
+   * Returns the keys of a ConfigMap or Secret, in order. {@code stringData} overrides {@code data}.
    */
   public static Map<String, ConfigKey> of(K8sObject object) {
     return object.keys();
@@ -55,7 +55,7 @@ public record ConfigKey(
   private static Optional<String> decoded(String text) {
     String written = text.replace("\n", "").replace("\r", "");
     try {
-      // A program or a key store has a NUL at its start, and no text has any.
+      // Executables and keystores have a NUL byte near the start; text files do not.
       for (byte each :
           Base64.getDecoder().decode(written.substring(0, Math.min(START, written.length())))) {
         if (each == 0) {
@@ -68,7 +68,7 @@ public record ConfigKey(
     }
   }
 
-  /** Returns where a line of the text stands, from 1. */
+  /** Returns the source location of a 1-based line of the value. */
   public Place placeOfLine(int line) {
     return text.isPresent() && text.get().equals(object.withVaultPaths(scalar.text()))
         ? scalar.placeOfLine(line)

@@ -11,7 +11,7 @@ import java.util.Optional;
 /**
  * A container of a pod template.
  *
- * @param env its environment in order, as written
+ * @param env the {@code env} entries, in order
  */
 public record Container(
     YamlMap node, String name, ImageRef image, List<EnvEntry> env, List<Mount> mounts) {
@@ -19,23 +19,22 @@ public record Container(
   /**
    * One entry of {@code env}.
    *
-   * @param name the variable
-   * @param node the entry
+   * @param name the variable name
+   * @param node the YAML of the entry
    */
   public record EnvEntry(String name, YamlMap node) {
-    /** Returns the value as written; empty where it comes from elsewhere. */
+    /** Returns the literal value, or empty if the entry uses {@code valueFrom}. */
     public Optional<String> literal() {
       return node.at("value") instanceof YamlScalar scalar
           ? Optional.of(scalar.textAt())
           : node.at("valueFrom") == null ? Optional.of("") : Optional.empty();
     }
 
-    /** Returns where the entry stands. */
     public Place place() {
       return node.place();
     }
 
-    /** Returns where the value stands, or the entry. */
+    /** Returns the location of the value, or of the entry if it has no literal value. */
     public Place valuePlace() {
       return node.placeOf("value");
     }
@@ -44,11 +43,11 @@ public record Container(
   /**
    * One entry of {@code volumeMounts}.
    *
-   * @param volume the volume's name
-   * @param path where it is mounted, without a slash at the end
-   * @param subPath the path inside the volume; empty for all of it
-   * @param readOnly whether it is mounted read-only by the mount itself
-   * @param node the entry
+   * @param volume the volume name
+   * @param path the mount path, without a trailing slash
+   * @param subPath the path inside the volume, or an empty string for the whole volume
+   * @param readOnly whether the mount sets {@code readOnly}
+   * @param node the YAML of the entry
    */
   public record Mount(String volume, String path, String subPath, boolean readOnly, YamlMap node) {
     @Override
@@ -61,7 +60,6 @@ public record Container(
       return node.hashCode();
     }
 
-    /** Returns where the entry stands. */
     public Place place() {
       return node.place();
     }
@@ -124,7 +122,7 @@ public record Container(
     return List.copyOf(words);
   }
 
-  /** Returns the mount that a path lies on: the one with the longest path. */
+  /** Returns the innermost volume mount that contains a path. */
   public Optional<Mount> mountOf(String path) {
     Mount best = null;
     for (Mount mount : mounts) {
@@ -137,12 +135,12 @@ public record Container(
     return Optional.ofNullable(best);
   }
 
-  /** Returns where the key {@code env} stands; where there is none, the container. */
+  /** Returns the location of the {@code env} key, or of the container if there is none. */
   public Place envPlace() {
     return node.keyPlaceOf("env");
   }
 
-  /** Returns where the first line of the container stands. */
+  /** Returns the location of the container's first line. */
   public Place place() {
     return node.place();
   }

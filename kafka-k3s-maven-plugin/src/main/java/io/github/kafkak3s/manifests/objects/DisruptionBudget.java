@@ -6,29 +6,34 @@ import java.util.OptionalInt;
 /**
  * A PodDisruptionBudget.
  *
- * @param selector which pods it covers; one that asks for nothing covers all of its namespace
+ * @param selector the pod selector; an empty selector matches all pods in the namespace
  */
 public record DisruptionBudget(K8sObject object, Selector selector) {
   public static DisruptionBudget of(K8sObject object) {
     return new DisruptionBudget(object, Selector.of(object.node().at("spec", "selector")));
   }
 
-  /** Returns how many pods may be away, as written: a number or a percentage; empty for none. */
+  /**
+   * Returns {@code maxUnavailable} as written (a number or percentage), or an empty string if
+   * unset.
+   */
   public String maxUnavailable() {
     return object.node().textAt("spec", "maxUnavailable");
   }
 
-  /** Returns how many pods must stay, as written: a number or a percentage; empty for none. */
+  /**
+   * Returns {@code minAvailable} as written (a number or percentage), or an empty string if unset.
+   */
   public String minAvailable() {
     return object.node().textAt("spec", "minAvailable");
   }
 
   /**
-   * Returns how many of its pods may be evicted while all are healthy; empty where it cannot be
-   * read. Percentages are rounded up, and one that says nothing lets none go (Kubernetes page
-   * "Specifying a Disruption Budget for your Application").
+   * Returns how many pods may be evicted when all are healthy, or empty if the budget is malformed.
+   * Percentages are rounded up, and a budget without a limit allows no eviction. See "Specifying a
+   * Disruption Budget for your Application" in the Kubernetes documentation.
    *
-   * @param pods how many pods it covers
+   * @param pods the number of pods that the budget selects
    */
   public OptionalInt evictable(int pods) {
     if (!maxUnavailable().isEmpty()) {
@@ -40,7 +45,7 @@ public record DisruptionBudget(K8sObject object, Selector selector) {
     return stay.isEmpty() ? stay : OptionalInt.of(Math.max(0, pods - stay.getAsInt()));
   }
 
-  /** Returns how many of the pods of some workloads it covers. */
+  /** Counts the pods of the given workloads that this budget selects. */
   public int pods(List<Workload> workloads) {
     int pods = 0;
     for (Workload workload : workloads) {
@@ -55,12 +60,15 @@ public record DisruptionBudget(K8sObject object, Selector selector) {
     return pods;
   }
 
-  /** Returns whether it covers one pod of a workload. */
+  /** Returns whether this budget selects the workload's pod with the given index. */
   public boolean covers(Workload workload, int index) {
     return mayCover(workload) && workload.isSelectedBy(selector, index);
   }
 
-  /** Returns whether it covers the pods of a workload; without selector it covers none. */
+  /**
+   * Returns whether this budget selects any pod of a workload. A budget without a selector selects
+   * nothing.
+   */
   public boolean covers(Workload workload) {
     return mayCover(workload) && workload.isSelectedBy(selector);
   }

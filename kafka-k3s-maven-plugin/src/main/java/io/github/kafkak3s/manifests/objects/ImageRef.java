@@ -6,16 +6,16 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /**
- * An image reference.
+ * A container image reference.
  *
- * @param text as written
- * @param repository with its registry, where one is written
+ * @param text the reference as written
+ * @param repository the repository, including the registry if one is given
  */
 public record ImageRef(
     String text, String repository, Optional<String> tag, Optional<String> digest) {
   private static final Pattern VERSION = Pattern.compile("v?([0-9]+(?:\\.[0-9]+)*).*");
 
-  /** Takes a reference apart; any text gives one. */
+  /** Parses an image reference. Never fails, even on malformed text. */
   public static ImageRef parse(String text) {
     String rest = text;
     Optional<String> digest = Optional.empty();
@@ -34,26 +34,26 @@ public record ImageRef(
   }
 
   /**
-   * Returns whether the reference can mean another image tomorrow: {@code latest} or no tag, and no
-   * digest.
+   * Returns whether the reference is mutable: it has no digest, and its tag is {@code latest} or
+   * missing.
    */
   public boolean isMutable() {
     return digest.isEmpty() && tag.orElse("latest").equals("latest");
   }
 
-  /** Returns what the image does by itself. */
+  /** Returns the Kafka image family, which determines the startup behaviour. */
   public KafkaImage kafka() {
     return KafkaImage.of(repository);
   }
 
-  /** Returns what {@code /bin/sh} is; empty where it is unknown. */
+  /** Returns the shell behind {@code /bin/sh} in this image, or an empty string if unknown. */
   public String shell() {
     return kafka().shell(tag.orElse(""));
   }
 
   /**
-   * Returns whether one of two tags is wrong: they name different versions, but both references
-   * have the same digest, which decides what runs.
+   * Returns whether two references have the same digest but tags with different versions. The
+   * digest determines the image, so one tag must be wrong.
    */
   public boolean contradicts(ImageRef other) {
     if (digest.isEmpty() || !digest.equals(other.digest)) {
@@ -64,7 +64,7 @@ public record ImageRef(
     return !version.startsWith(otherVersion) && !otherVersion.startsWith(version);
   }
 
-  /** Returns the version in the tag, {@code 4.3.1.}; empty where it has none. */
+  /** Returns the tag's version with a trailing dot, such as {@code 4.3.1.}, or an empty string. */
   private String version() {
     Matcher matcher = VERSION.matcher(tag.orElse(""));
     return matcher.matches() ? matcher.group(1) + "." : "";

@@ -10,12 +10,18 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Stream;
 
-/** One Kubernetes object of a bundle. Every rule asks for its names, so that it keeps them. */
+/**
+ * One Kubernetes object in a bundle. Kind, name and namespace are cached because every rule reads
+ * them.
+ */
 public final class K8sObject {
-  /** The annotation that tells Argo CD how to apply an object. */
+  /** The annotation that holds Argo CD sync options. */
   public static final String SYNC_OPTIONS = "argocd.argoproj.io/sync-options";
 
-  /** Parts of the annotations and labels of Kubernetes, replicators, generators and injectors. */
+  /**
+   * Fragments of annotation and label names that make a controller add keys to a Secret or
+   * ConfigMap.
+   */
   private static final List<String> FILLED = List.of(
       "/service-account.name", "/reflects", "/replicate-from", "secret-generator", "/inject-");
 
@@ -33,11 +39,7 @@ public final class K8sObject {
   private Optional<Workload> workload;
   private Map<String, ConfigKey> keys;
 
-  /**
-   * Makes an object.
-   *
-   * @param node the whole object
-   */
+  /** Wraps the YAML of a Kubernetes object. */
   public K8sObject(YamlMap node) {
     this(node, null);
   }
@@ -57,12 +59,12 @@ public final class K8sObject {
     return new K8sObject(other, written);
   }
 
-  /** Returns it as its file has it, whatever kustomizations have made of it. */
+  /** Returns the object as written in its file, before any Kustomize transformation. */
   public K8sObject written() {
     return written;
   }
 
-  /** Returns group, kind, namespace and name: what the API server tells objects apart by. */
+  /** Returns the object's identity in the API server: group, kind, namespace and name. */
   public String id() {
     return String.join("/", group, kind, namespace, name);
   }
@@ -81,7 +83,7 @@ public final class K8sObject {
     return node.hashCode();
   }
 
-  /** Returns what makes pods of it; empty where it makes none. */
+  /** Returns this object as a workload, or empty if it does not create pods. */
   public Optional<Workload> workload() {
     if (workload == null) {
       workload = Workload.of(this);
@@ -96,17 +98,17 @@ public final class K8sObject {
     return keys;
   }
 
-  /** Returns the name of the file that it stands in. */
+  /** Returns the name of the file that defines this object. */
   public String file() {
     return node.file();
   }
 
-  /** Returns its kind; empty where it has none. */
+  /** Returns the kind, or an empty string if it is missing. */
   public String kind() {
     return kind;
   }
 
-  /** Returns its API group, without the version; empty for the core group. */
+  /** Returns the API group without the version, or an empty string for the core group. */
   public String group() {
     return group;
   }
@@ -115,47 +117,45 @@ public final class K8sObject {
     return name;
   }
 
-  /** Returns its namespace; empty where none is written. */
+  /** Returns the namespace, or an empty string if unspecified. */
   public String namespace() {
     return namespace;
   }
 
-  /** Returns whether two namespaces may be one: they are equal, or one is not written. */
+  /** Returns whether two namespaces may be the same: they are equal, or either is unspecified. */
   public static boolean maybeSameNamespace(String one, String other) {
     return one.isEmpty() || other.isEmpty() || one.equals(other);
   }
 
-  /** Returns whether it is of a kind of Kubernetes' own or of another group. */
+  /** Returns whether the object has the given kind, in any API group. */
   public boolean is(String other) {
     return kind.equals(other);
   }
 
   /**
-   * Returns namespace and name, {@code kafka/kafka}; the name alone where no namespace is written.
+   * Returns the namespace and name, such as {@code kafka/kafka}. An unspecified namespace is
+   * omitted.
    */
   public String qualifiedName() {
     return namespace.isEmpty() ? name : namespace + "/" + name;
   }
 
-  /** Returns kind and name for a message: {@code StatefulSet kafka}. */
+  /** Returns the kind and name for messages, such as {@code StatefulSet kafka}. */
   public String displayName() {
     return name.isEmpty() ? "the " + kind : kind + " " + name;
   }
 
-  /** Returns where its first line stands. */
+  /** Returns the location of the object's first line. */
   public Place place() {
     return node.place();
   }
 
-  /** Returns where a value below stands, or where the nearest map above it stands that is there. */
+  /** Returns the location of the value at a path, or of its nearest existing parent. */
   public Place placeOf(String... path) {
     return node.placeOf(path);
   }
 
-  /**
-   * Returns where the key of a value below stands; where there is no such value, of the nearest key
-   * above it.
-   */
+  /** Returns the location of the key at a path, or of the nearest existing parent key. */
   public Place keyPlaceOf(String... path) {
     return node.keyPlaceOf(path);
   }
@@ -164,7 +164,9 @@ public final class K8sObject {
     return texts(node.at("metadata", "labels"));
   }
 
-  /** Returns the texts of a map of scalars, in order; empty where the value is no map. */
+  /**
+   * Converts a YAML map of scalars to strings, in order. Returns an empty map for any other node.
+   */
   public static Map<String, String> texts(YamlNode node) {
     Map<String, String> texts = new LinkedHashMap<>();
     if (node instanceof YamlMap map) {
@@ -179,24 +181,24 @@ public final class K8sObject {
     return texts(node.at("metadata", "annotations"));
   }
 
-  /** Returns whether it is an object of Argo CD, or tells Argo CD something by an annotation. */
+  /** Returns whether this is an Argo CD resource or has an Argo CD annotation. */
   public boolean isOfArgo() {
     return group().equals("argoproj.io") || isAnnotated("argocd.argoproj.io/");
   }
 
-  /** Returns whether it has an option of Argo CD such as {@code Prune=false}. */
+  /** Returns whether the object has an Argo CD sync option, such as {@code Prune=false}. */
   public boolean hasSyncOption(String option) {
     return node.textAt("metadata", "annotations", SYNC_OPTIONS).contains(option);
   }
 
-  /** Returns whether it is an object of Flux, or tells Flux something by an annotation. */
+  /** Returns whether this is a Flux resource or has a Flux annotation. */
   public boolean isOfFlux() {
     return group().endsWith(".toolkit.fluxcd.io") || isAnnotated("kustomize.toolkit.fluxcd.io/");
   }
 
   /**
-   * Returns one of its texts with each {@code <key>} that Argo CD's Vault plugin replaces in the
-   * form that needs no annotation, {@code <path:key>}.
+   * Rewrites the {@code <key>} placeholders of the Argo CD Vault Plugin to the form {@code
+   * <path:key>}, if this object's annotations enable the plugin.
    */
   public String withVaultPaths(String text) {
     boolean isReplaced = isAnnotated("avp.kubernetes.io/path")
@@ -204,13 +206,15 @@ public final class K8sObject {
     return isReplaced ? text.replaceAll("<([^<>\\n]++)>", "<path:$1>") : text;
   }
 
-  /** Returns whether it asks a controller to add keys to it: a Secret or a ConfigMap. */
+  /**
+   * Returns whether an annotation or label makes a controller add keys to this Secret or ConfigMap.
+   */
   public boolean isFilledInCluster() {
     return Stream.concat(annotations().keySet().stream(), labels().keySet().stream())
         .anyMatch(name -> FILLED.stream().anyMatch(name::contains));
   }
 
-  /** Returns whether it asks a controller to copy it to other namespaces. */
+  /** Returns whether an annotation makes a controller replicate this object to other namespaces. */
   public boolean isCopiedInCluster() {
     return COPIED.stream().anyMatch(this::isAnnotated);
   }

@@ -5,7 +5,7 @@ import java.util.List;
 /**
  * A NetworkPolicy.
  *
- * @param selector which pods it covers; one that asks for nothing covers all of its namespace
+ * @param selector the pod selector; an empty selector matches all pods in the namespace
  */
 public record NetworkPolicy(K8sObject object, Selector selector) {
   public static NetworkPolicy of(K8sObject object) {
@@ -17,13 +17,16 @@ public record NetworkPolicy(K8sObject object, Selector selector) {
         && workload.isSelectedBy(selector);
   }
 
-  /** Returns whether it limits who may connect to its pods (Kubernetes page "Network Policies"). */
+  /**
+   * Returns whether the policy restricts incoming traffic (see "Network Policies" in the Kubernetes
+   * documentation).
+   */
   public boolean limitsIngress() {
     List<String> types = object.node().textsAt("spec", "policyTypes");
     return types.isEmpty() || types.contains("Ingress");
   }
 
-  /** Returns whether it limits where its pods may connect to. */
+  /** Returns whether the policy restricts outgoing traffic. */
   public boolean limitsEgress() {
     List<String> types = object.node().textsAt("spec", "policyTypes");
     return types.isEmpty() ? object.node().at("spec", "egress") != null : types.contains("Egress");

@@ -11,9 +11,9 @@ import java.util.Set;
 import java.util.function.Function;
 
 /**
- * What the labels of a Kubernetes node must be for a pod or a volume: all of its
- * {@code nodeSelector}, and all of one term of its required node affinity (Kubernetes page
- * "Assigning Pods to Nodes").
+ * The node labels that a pod or volume requires. A Kubernetes node must match the whole {@code
+ * nodeSelector} and at least one required node affinity term. See "Assigning Pods to Nodes" in the
+ * Kubernetes documentation.
  */
 public final class NodeRequirements {
   public static final String HOSTNAME = "kubernetes.io/hostname";
@@ -21,7 +21,7 @@ public final class NodeRequirements {
   public static final String ARCHITECTURE = "kubernetes.io/arch";
   public static final String SYSTEM = "kubernetes.io/os";
 
-  /** Labels and fields that say the same as another label. */
+  /** Maps deprecated labels and equivalent fields to the standard label. */
   private static final Map<String, String> OTHER_NAMES = Map.of(
       "beta.kubernetes.io/arch",
       ARCHITECTURE,
@@ -59,14 +59,15 @@ public final class NodeRequirements {
   }
 
   /**
-   * A requirement on one label.
+   * A requirement on one node label.
    *
-   * @param node where it is written
+   * @param node the YAML that defines the requirement
    * @param key the label as written
-   * @param operator {@code In} and the like; empty for an entry of {@code nodeSelector}
+   * @param operator an operator such as {@code In}, or an empty string for a {@code nodeSelector}
+   * entry
    */
   public record Requirement(YamlNode node, String key, String operator, List<String> values) {
-    /** Returns the label; of several names the newest. */
+    /** Returns the standard name of the label, resolving aliases. */
     public String label() {
       return OTHER_NAMES.getOrDefault(key, key);
     }
@@ -92,7 +93,7 @@ public final class NodeRequirements {
     }
   }
 
-  /** Reads those of the pods of a workload. */
+  /** Reads the node requirements of a workload's pod template. */
   public static NodeRequirements of(Workload workload) {
     YamlMap spec = workload.podSpec();
     List<Requirement> selected = new ArrayList<>();
@@ -113,13 +114,13 @@ public final class NodeRequirements {
             "nodeSelectorTerms"));
   }
 
-  /** Reads those of a PersistentVolume. */
+  /** Reads the node affinity of a PersistentVolume. */
   static NodeRequirements ofVolume(K8sObject volume) {
     return new NodeRequirements(
         List.of(), volume.node().itemsAt("spec", "nodeAffinity", "required", "nodeSelectorTerms"));
   }
 
-  /** Returns the labels that they are about; those with several names by the newest. */
+  /** Returns the standard names of all labels that the requirements use. */
   public Set<String> labels() {
     Set<String> labels = new LinkedHashSet<>();
     selected.forEach(each -> labels.add(each.label()));
@@ -127,7 +128,7 @@ public final class NodeRequirements {
     return labels;
   }
 
-  /** Returns the only values that a label may have; empty where it may have any. */
+  /** Returns the allowed values of a label, or empty if any value is allowed. */
   public Optional<Set<String>> values(String label) {
     Optional<Set<String>> values = values(selected, label);
     Set<String> ofTerms = new LinkedHashSet<>();
@@ -158,9 +159,9 @@ public final class NodeRequirements {
   }
 
   /**
-   * Returns a requirement that a node does not meet; empty if it may meet all.
+   * Returns a requirement that a Kubernetes node violates, or empty if the node may satisfy all.
    *
-   * @param labels the value of a label of the node, where it is known
+   * @param labels looks up the value of a node label; empty if unknown
    */
   public Optional<Requirement> missed(Function<String, Optional<String>> labels) {
     Optional<Requirement> missed = missed(selected, labels);

@@ -5,11 +5,11 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 
-/** A PersistentVolume that a bundle brings along. */
+/** A PersistentVolume defined in a bundle. */
 public record PersistentVolume(K8sObject object) {
   private static final String CLASS = "storageClassName";
 
-  /** Returns the volumes among some objects, in their order. */
+  /** Returns the PersistentVolumes in {@code objects}, in order. */
   public static List<PersistentVolume> of(List<K8sObject> objects) {
     List<PersistentVolume> volumes = new ArrayList<>();
     for (K8sObject object : objects) {
@@ -20,7 +20,10 @@ public record PersistentVolume(K8sObject object) {
     return List.copyOf(volumes);
   }
 
-  /** Returns the name of its class, which needs no object; empty where it has none. */
+  /**
+   * Returns the storage class name, or an empty string if unset. No StorageClass object needs to
+   * exist.
+   */
   public String storageClass() {
     String written = object.node().textAt("spec", CLASS);
     return written.isEmpty()
@@ -28,7 +31,7 @@ public record PersistentVolume(K8sObject object) {
         : written;
   }
 
-  /** Returns whether a claim template of a workload may bind it by the class of both. */
+  /** Returns whether a volume claim template of the workload uses this volume's storage class. */
   public boolean isFor(Workload workload) {
     return !storageClass().isEmpty()
         && workload.claimTemplates().stream()
@@ -36,10 +39,11 @@ public record PersistentVolume(K8sObject object) {
   }
 
   /**
-   * Returns whether a claim may bind it, by its class and by what both say of each other.
+   * Returns whether a PVC may bind this volume, based on storage class, {@code volumeName} and
+   * {@code claimRef}.
    *
-   * @param name the name of the claim
-   * @param spec its {@code spec}
+   * @param name the name of the PVC
+   * @param spec the {@code spec} of the PVC
    */
   public boolean isFor(String name, YamlNode spec) {
     String asked = spec.textAt("volumeName");
@@ -49,7 +53,9 @@ public record PersistentVolume(K8sObject object) {
         && (reserved.isEmpty() || reserved.equals(name));
   }
 
-  /** Returns the only node that its affinity allows; empty where there are several, or any. */
+  /**
+   * Returns the Kubernetes node that the volume is pinned to, or empty unless there is exactly one.
+   */
   public Optional<String> host() {
     return NodeRequirements.ofVolume(object)
         .values(NodeRequirements.HOSTNAME)

@@ -4,22 +4,25 @@ import io.github.kafkak3s.core.diagnostics.Digits;
 import java.util.Optional;
 
 /**
- * One pod of a workload: what it knows of itself.
+ * Identifies one pod of a workload and provides its name, host name and downward API fields.
  *
- * @param index which of the workload's pods it is, from 0; or {@link #EXAMPLE}
+ * @param index the zero-based index of the pod, or {@link #EXAMPLE}
  */
 public record PodIdentity(Workload workload, int index) {
-  /** The index of a pod with an example of a name that Kubernetes generates. */
+  /** The index of an example pod that has a sample generated name. */
   public static final int EXAMPLE = -1;
 
-  /** How that name ends. One in a thousand ends with five digits. */
+  /**
+   * The sample random suffix of a generated pod name. About one real suffix in a thousand has only
+   * digits.
+   */
   public static final String RANDOM_END = "x7k2q";
 
   static final String INDEX_LABEL = "apps.kubernetes.io/pod-index";
   static final String NAME_LABEL = "statefulset.kubernetes.io/pod-name";
   private static final int FIRST_PODS = 16;
 
-  /** Java's own for records is made at its first call, which takes longer than all others. */
+  /** Written by hand because the generated record method is slow to bootstrap on its first call. */
   @Override
   public boolean equals(Object other) {
     return other instanceof PodIdentity pod && pod.index == index && pod.workload.equals(workload);
@@ -31,8 +34,9 @@ public record PodIdentity(Workload workload, int index) {
   }
 
   /**
-   * Returns whether a file such as {@code kafka-57.properties} is named after another pod of its
-   * StatefulSet, and not after one of the first few, whose name a script may have by mistake.
+   * Returns whether a file such as {@code kafka-57.properties} belongs to another pod with a high
+   * ordinal. Files of the first few pods are excluded, because a script may hard-code their names
+   * by mistake.
    */
   public boolean isOfDistantPod(String file) {
     if (workload.replicas() <= FIRST_PODS) {
@@ -48,12 +52,12 @@ public record PodIdentity(Workload workload, int index) {
         && file.startsWith(workload.podName(other));
   }
 
-  /** Returns its namespace as written; empty where none is. */
+  /** Returns the namespace in the manifest, or an empty string if unspecified. */
   public String namespace() {
     return workload.object().namespace();
   }
 
-  /** Returns its name, where Kubernetes does not make it up. */
+  /** Returns the pod name, or empty if Kubernetes generates it. */
   Optional<String> name() {
     String end = (workload.object().is("Deployment") ? "-5d8c7b9f64-" : "-") + RANDOM_END;
     return workload.object().is("StatefulSet") || workload.object().is("Pod")
@@ -62,7 +66,8 @@ public record PodIdentity(Workload workload, int index) {
   }
 
   /**
-   * Returns its host name: the pod's name unless {@code hostname} or the host's network says else.
+   * Returns the host name: the pod name, unless {@code hostname} overrides it. Empty with {@code
+   * hostNetwork}.
    */
   public Optional<String> hostName() {
     if (workload.isOnHostNetwork()) {
@@ -72,7 +77,7 @@ public record PodIdentity(Workload workload, int index) {
     return written.isEmpty() || workload.object().is("StatefulSet") ? name() : Optional.of(written);
   }
 
-  /** Returns a field of the pod by its path in the downward API, where the bundle tells it. */
+  /** Returns the value of a downward API field, if it can be derived from the manifests. */
   public Optional<String> field(String path) {
     return switch (path) {
       case "metadata.name" -> name();
@@ -98,14 +103,17 @@ public record PodIdentity(Workload workload, int index) {
         return name();
       }
     }
-    // Only Kubernetes sets labels of these, and each that it sets is known.
+    // Only Kubernetes sets labels with these prefixes, and all of them are handled above.
     boolean isOfKubernetes =
         key.startsWith("apps.kubernetes.io/") || key.startsWith("statefulset.kubernetes.io/");
     String written = workload.podLabels().getOrDefault(key, "");
     return isOfKubernetes && written.isEmpty() ? Optional.of("") : text(written);
   }
 
-  /** What Kubernetes gives a pod as a label is no annotation: such a field is empty. */
+  /**
+   * Returns a pod annotation. The pod index and name are labels, so reading them as annotations
+   * yields an empty string.
+   */
   private Optional<String> annotation(String key) {
     Optional<String> written = text(workload.template().textAt("metadata", "annotations", key));
     boolean isLabel = key.equals(INDEX_LABEL) || key.equals(NAME_LABEL);
@@ -116,7 +124,7 @@ public record PodIdentity(Workload workload, int index) {
     return text.isEmpty() ? Optional.empty() : Optional.of(text);
   }
 
-  /** Returns the key of {@code metadata.labels['key']}. */
+  /** Extracts the key from a path such as {@code metadata.labels['key']}. */
   private static Optional<String> bracketed(String path, String map) {
     boolean fits = path.startsWith(map + "['") && path.endsWith("']");
     return fits

@@ -3,16 +3,19 @@ package io.github.kafkak3s.manifests.objects;
 import io.github.kafkak3s.core.diagnostics.Digits;
 import java.util.OptionalInt;
 
-/** A number of pods as Kubernetes takes it: {@code 1}, or {@code 25%} of them. */
+/**
+ * Parses a Kubernetes pod count, which is a number such as {@code 1} or a percentage such as {@code
+ * 25%}.
+ */
 public final class PodShare {
   private static final int MAX_DIGITS = 6;
 
   private PodShare() {}
 
   /**
-   * Returns the number; empty if the text is neither a number nor a percentage.
+   * Returns the number of pods, or empty if the text is neither a number nor a percentage.
    *
-   * @param pods all of them
+   * @param pods the total number of pods
    */
   public static OptionalInt of(String text, int pods, boolean isRoundedUp) {
     boolean isPercentage = text.endsWith("%");

@@ -4,19 +4,19 @@ import io.github.kafkak3s.core.diagnostics.Digits;
 import io.github.kafkak3s.core.yaml.YamlNode;
 import java.util.Optional;
 
-/** Ports of containers: numbers and names. */
+/** Parses port numbers and resolves named container ports. */
 public final class Ports {
   private Ports() {}
 
-  /** Reads a port's number; 0 where the text is none. */
+  /** Parses a port number. Returns 0 if the text is not a valid port. */
   public static int number(String text) {
     int number = Digits.number(text, 5);
     return number >= 0 && number <= 65535 ? number : 0;
   }
 
   /**
-   * Returns the number that a {@code targetPort} or the port of a probe means in the pods of a
-   * workload; empty where no container has a port of that name.
+   * Resolves a {@code targetPort} or probe port against a workload's containers. Returns empty if
+   * no container has a port with that name.
    */
   public static Optional<Integer> resolve(Workload workload, String numberOrName) {
     int number = number(numberOrName);

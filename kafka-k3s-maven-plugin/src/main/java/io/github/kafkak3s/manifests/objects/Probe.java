@@ -15,14 +15,14 @@ import java.util.TreeMap;
 /**
  * A probe of a container.
  *
- * @param field which one: {@code startupProbe}, {@code readinessProbe} or {@code livenessProbe}
- * @param place where its key stands
+ * @param field {@code startupProbe}, {@code readinessProbe} or {@code livenessProbe}
+ * @param place the location of the probe's key
  */
 public record Probe(String field, YamlMap node, Place place) {
   private static final Map<String, Integer> DEFAULTS = Map.of(
       "periodSeconds", 10, "timeoutSeconds", 1, "successThreshold", 1, "failureThreshold", 3);
 
-  /** Returns the probes of a container: startup, readiness, liveness. */
+  /** Returns a container's startup, readiness and liveness probes, in that order. */
   public static List<Probe> all(Container container) {
     List<Probe> probes = new ArrayList<>();
     for (String field : List.of("startupProbe", "readinessProbe", "livenessProbe")) {
@@ -37,41 +37,38 @@ public record Probe(String field, YamlMap node, Place place) {
         : Optional.empty();
   }
 
-  /**
-   * Returns the port that a {@code tcpSocket} or {@code httpGet} probe asks, by the container's
-   * ports.
-   */
+  /** Returns the port of a {@code tcpSocket} or {@code httpGet} probe, resolving named ports. */
   public Optional<Integer> port(Container container) {
     String tcp = node.textAt("tcpSocket", "port");
     String port = tcp.isEmpty() ? node.textAt("httpGet", "port") : tcp;
     return port.isEmpty() ? Optional.empty() : Ports.resolve(container, port);
   }
 
-  /** Returns the words of the command that it runs; none for other probes. */
+  /** Returns the command of an exec probe, or an empty list for other probes. */
   public List<YamlScalar> command() {
     return Container.words(node.itemsAt("exec", "command"));
   }
 
-  /** Returns whether it runs a command. */
+  /** Returns whether this is an exec probe. */
   public boolean isExec() {
     return node.at("exec") != null;
   }
 
-  /** Returns a number of it, or what Kubernetes takes where it is 0 or not written. */
+  /** Returns a numeric field of the probe, or the Kubernetes default if the field is 0 or unset. */
   public int number(String name) {
     int number = Digits.number(node.textAt(name), 7);
     return number <= 0 ? DEFAULTS.getOrDefault(name, 0) : number;
   }
 
-  /** Returns the seconds from the container's start until the probe has failed for good. */
+  /** Returns the seconds from container start until the probe reaches its failure threshold. */
   public int budgetSeconds() {
     return number("initialDelaySeconds")
         + (number("failureThreshold") - 1) * number("periodSeconds");
   }
 
   /**
-   * Returns what it does and when, defaults written out: equal for probes that cannot be told
-   * apart.
+   * Returns the probe's action and timing with defaults filled in. Equivalent probes yield equal
+   * maps.
    */
   public Map<String, String> behaviour() {
     Map<String, String> behaviour = new TreeMap<>();

@@ -8,15 +8,15 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * A name by which a workload needs another object.
+ * A reference by name from a workload to another object.
  *
- * @param use what it needs it for
- * @param by what needs it, in words for a message: {@code the volume config}
- * @param kind the kind of the object
- * @param name the name of the object
- * @param key the key of a ConfigMap or Secret that is needed, if a single one is
- * @param isOptional whether the pod starts without it
- * @param place where the volume, variable or field stands
+ * @param use the purpose of the reference
+ * @param by the referring element, worded for messages, such as {@code the volume config}
+ * @param kind the kind of the referenced object
+ * @param name the name of the referenced object
+ * @param key the ConfigMap or Secret key, if the reference is to a single key
+ * @param isOptional whether the pod can start without the object
+ * @param place the location of the referring volume, variable or field
  */
 public record Reference(
     Use use,
@@ -27,27 +27,30 @@ public record Reference(
     boolean isOptional,
     Place place) {
 
-  /** What an object is needed for. */
+  /** The purpose of a reference. */
   public enum Use {
-    /** Its keys are files of a volume. */
+    /** A ConfigMap or Secret mounted as a volume. */
     FILES,
-    /** It is the claim of a volume. */
+    /** A PVC mounted as a volume. */
     CLAIM,
-    /** Its keys are variables of a container. */
+    /** A ConfigMap or Secret that supplies environment variables. */
     VARIABLES,
-    /** It opens a registry. */
+    /** An image pull Secret. */
     IMAGE_PULL,
-    /** It is the identity of the pods. */
+    /** The ServiceAccount of the pods. */
     ACCOUNT,
-    /** It is the class of a claim. */
+    /** The StorageClass of a volume claim template. */
     STORAGE_CLASS,
-    /** It is the priority of the pods. */
+    /** The PriorityClass of the pods. */
     PRIORITY,
-    /** It gives the pods their DNS names. */
+    /** The governing Service, which gives the pods their DNS names. */
     PEERS
   }
 
-  /** Returns every reference of a workload, in the order of pod, containers and claims. */
+  /**
+   * Returns all references of a workload: first from the pod spec, then containers, then volume
+   * claim templates.
+   */
   public static List<Reference> of(Workload workload) {
     List<Reference> references = new ArrayList<>();
     Collector collector = new Collector(references);
@@ -69,7 +72,7 @@ public record Reference(
     return List.copyOf(references);
   }
 
-  /** Returns the references of the volumes of a pod. */
+  /** Returns the objects that pod volumes refer to. */
   public static List<Reference> ofVolumes(Iterable<? extends YamlNode> volumes) {
     List<Reference> references = new ArrayList<>();
     volumes.forEach(new Collector(references)::volume);

@@ -9,29 +9,30 @@ import java.util.Set;
 import java.util.function.Function;
 
 /**
- * An object that becomes a Secret: a Secret, a SealedSecret (bitnami-labs), an ExternalSecret
- * (external-secrets.io), a Certificate (cert-manager.io), a SopsSecret (isindir.github.com) or a
- * SecretProviderClass (secrets-store.csi.x-k8s.io). The last two may become several.
+ * A Secret, or a resource that a controller turns into a Secret: a SealedSecret (bitnami-labs),
+ * ExternalSecret (external-secrets.io), Certificate (cert-manager.io), SopsSecret
+ * (isindir.github.com) or SecretProviderClass (secrets-store.csi.x-k8s.io). The last two may
+ * produce several Secrets.
  *
- * @param object the object
- * @param name the name of the Secret
- * @param keys the keys of the Secret; empty where the object does not say
+ * @param object the source object
+ * @param name the name of the resulting Secret
+ * @param keys the keys of the Secret, or empty if the object does not list them
  */
 public record SecretSource(K8sObject object, String name, Optional<Set<String>> keys) {
-  /** The kind of a Secret that only the cluster can decrypt. */
+  /** The kind of an encrypted Secret that only the cluster can decrypt. */
   public static final String SEALED = "SealedSecret";
 
-  /** The kind of a Secret that is fetched from elsewhere. */
+  /** The kind of a Secret that is fetched from an external store. */
   public static final String EXTERNAL = "ExternalSecret";
 
   private static final String CERTIFICATE = "Certificate";
 
-  /** Returns all of a bundle that become Secrets, in order. */
+  /** Returns the Secrets that the given objects produce, in order. */
   public static List<SecretSource> of(List<K8sObject> objects) {
     return objects.stream().flatMap(object -> of(object).stream()).toList();
   }
 
-  /** Returns the Secrets that an object becomes; none for most. */
+  /** Returns the Secrets that an object produces; usually none. */
   public static List<SecretSource> of(K8sObject object) {
     YamlNode node = object.node();
     return switch (object.kind()) {
@@ -89,7 +90,7 @@ public record SecretSource(K8sObject object, String name, Optional<Set<String>> 
     return new SecretSource(object, name, isTold ? Optional.of(keys) : Optional.empty());
   }
 
-  /** What cert-manager writes (its API reference, "CertificateSpec"). */
+  /** Returns the keys that cert-manager writes (see "CertificateSpec" in its API reference). */
   private static Set<String> ofCertificate(K8sObject object) {
     Set<String> keys = new LinkedHashSet<>(List.of("tls.crt", "tls.key", "ca.crt"));
     for (YamlNode format : object.node().itemsAt("spec", "additionalOutputFormats")) {
@@ -114,7 +115,7 @@ public record SecretSource(K8sObject object, String name, Optional<Set<String>> 
     return keys;
   }
 
-  /** Returns whether pods of a namespace find the Secret under a name. */
+  /** Returns whether this source produces the Secret with the given namespace and name. */
   public boolean makes(String namespace, String secret) {
     return name.equals(secret) && K8sObject.maybeSameNamespace(object.namespace(), namespace);
   }

@@ -9,8 +9,9 @@ import java.util.Map;
 import java.util.Set;
 
 /**
- * A selector over labels: the plain map of a Service, or a {@code LabelSelector} with
- * {@code matchLabels} and {@code matchExpressions} (Kubernetes page "Labels and Selectors").
+ * A label selector: either the plain map of a Service, or a {@code LabelSelector} with {@code
+ * matchLabels} and {@code matchExpressions}. See "Labels and Selectors" in the Kubernetes
+ * documentation.
  */
 public final class Selector {
   private static final Set<String> OF_ONE_POD =
@@ -35,29 +36,29 @@ public final class Selector {
     return new Selector(K8sObject.texts(node), List.of());
   }
 
-  /** Reads a LabelSelector; what is absent selects everything. */
+  /** Reads a LabelSelector. A missing selector matches everything. */
   public static Selector of(YamlNode node) {
     return node instanceof YamlMap map
         ? new Selector(K8sObject.texts(map.at("matchLabels")), map.itemsAt("matchExpressions"))
         : new Selector(Map.of(), List.of());
   }
 
-  /** Returns whether nothing is asked for, so that everything matches. */
+  /** Returns whether the selector has no requirements and so matches everything. */
   public boolean isEmpty() {
     return labels.isEmpty() && expressions.isEmpty();
   }
 
-  /** Returns the labels that it wants to be equal, in order. */
+  /** Returns the labels that must match exactly, in order. */
   public Map<String, String> labels() {
     return labels;
   }
 
-  /** Returns whether it asks for labels that each pod of a StatefulSet has of its own. */
+  /** Returns whether the selector uses a per-pod label of a StatefulSet: the pod name or index. */
   public boolean selectsSinglePods() {
     return selectsSinglePods;
   }
 
-  /** Returns whether labels satisfy it. */
+  /** Returns whether the given labels satisfy this selector. */
   public boolean matches(Map<String, String> given) {
     for (YamlNode expression : expressions) {
       if (!holds(expression, given)) {

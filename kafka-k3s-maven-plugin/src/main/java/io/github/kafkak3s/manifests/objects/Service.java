@@ -6,23 +6,22 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * A Service.
+ * A Kubernetes Service.
  *
- * @param selector which pods it leads to
- * @param ports its ports in order
+ * @param selector the pod selector
+ * @param ports the Service's ports, in order
  */
 public record Service(K8sObject object, Selector selector, List<Port> ports) {
 
   /**
-   * One port.
+   * A port of a Service.
    *
-   * @param name its name; empty where it has none
-   * @param port its number; 0 where none is written
-   * @param target the number or name of the pod's port that it leads to
-   * @param node the entry
+   * @param name the port name, or an empty string
+   * @param port the port number, or 0 if unset
+   * @param target the number or name of the target port
+   * @param node the YAML of the entry
    */
   public record Port(String name, int port, String target, YamlMap node) {
-    /** Returns where the entry stands. */
     public Place place() {
       return node.place();
     }
@@ -44,31 +43,32 @@ public record Service(K8sObject object, Selector selector, List<Port> ports) {
     return object.name();
   }
 
-  /** Returns its type, {@code ClusterIP} where none is written. */
+  /** Returns the Service type, which defaults to {@code ClusterIP}. */
   public String type() {
     String type = object.node().textAt("spec", "type");
     return type.isEmpty() ? "ClusterIP" : type;
   }
 
-  /** Returns whether it has no address of its own: DNS gives the addresses of the pods. */
+  /** Returns whether the Service is headless, so that DNS returns the pod IPs. */
   public boolean isHeadless() {
     return object.node().textAt("spec", "clusterIP").equals("None");
   }
 
-  /** Returns whether clients outside of the Kubernetes cluster can connect to its ports. */
+  /** Returns whether the Service is reachable from outside the Kubernetes cluster. */
   public boolean isExternal() {
     return type().equals("NodePort")
         || type().equals("LoadBalancer")
         || !isHeadless() && !object.node().itemsAt("spec", "externalIPs").isEmpty();
   }
 
-  /** Returns whether DNS gives pods that are not ready as well. */
+  /** Returns whether DNS also returns pods that are not ready. */
   public boolean publishesNotReady() {
     return object.node().textAt("spec", "publishNotReadyAddresses").equals("true");
   }
 
   /**
-   * Returns whether it leads to any pod of a workload. A Service without selector leads to none.
+   * Returns whether the Service selects any pod of a workload. A Service without a selector selects
+   * nothing.
    */
   public boolean selects(Workload workload) {
     return !selector.isEmpty()

@@ -12,11 +12,10 @@ import java.util.Optional;
 import java.util.Set;
 
 /**
- * An object that makes pods.
+ * A Kubernetes object that creates pods.
  *
- * @param template the pod template, or the pod itself: the map that holds {@code spec}
- * @param replicas how many pods it makes; of a stopped cluster, how many it makes once started
- *     again
+ * @param template the map that contains the pod {@code spec}: the pod template, or the Pod itself
+ * @param replicas the number of pods; for a stopped cluster, the number after it is restarted
  * @param firstOrdinal the ordinal of the first pod of a StatefulSet
  */
 public record Workload(
@@ -27,10 +26,13 @@ public record Workload(
     Map<String, String> podLabels,
     List<Container> initContainers,
     List<Container> containers) {
-  /** The annotation of a stopped workload, whose {@code replicas} are 0: how many it had. */
+  /** The annotation that stores the original replica count of a workload that is scaled to 0. */
   public static final String STOPPED = "kafka-k3s/stopped-replicas";
 
-  /** More pods than any Kafka cluster has; hostile manifests ask for billions. */
+  /**
+   * The maximum number of pods to analyze. It exceeds any real Kafka cluster and guards against
+   * huge replica counts.
+   */
   public static final int MAX_PODS = 1_000;
 
   private static final Set<String> MADE_OF_OBJECTS =
@@ -66,7 +68,7 @@ public record Workload(
         && object.node().textAt("spec", "replicas").equals("0");
   }
 
-  /** Returns every container, those that end before the others begin first. */
+  /** Returns the init containers followed by the regular containers. */
   public List<Container> allContainers() {
     List<Container> all = new ArrayList<>(initContainers);
     all.addAll(containers);
@@ -82,7 +84,7 @@ public record Workload(
     return number < 0 ? otherwise : number;
   }
 
-  /** Two workloads are one where they stand at one place: the same object of the same set. */
+  /** Two workloads are equal if they wrap the same parsed object. */
   @Override
   public boolean equals(Object other) {
     return other instanceof Workload workload && workload.object.equals(object);
@@ -93,7 +95,7 @@ public record Workload(
     return object.hashCode();
   }
 
-  /** Returns the labels of one of its pods: a StatefulSet's bear their name and index as well. */
+  /** Returns the labels of one pod, including the name and index labels of a StatefulSet pod. */
   public Map<String, String> podLabels(int index) {
     Map<String, String> labels = new LinkedHashMap<>(podLabels);
     if (object.is("StatefulSet")) {
@@ -103,12 +105,12 @@ public record Workload(
     return labels;
   }
 
-  /** Returns whether a selector matches one of its pods. */
+  /** Returns whether a selector matches the pod with the given index. */
   public boolean isSelectedBy(Selector selector, int index) {
     return selector.matches(selector.selectsSinglePods() ? podLabels(index) : podLabels);
   }
 
-  /** Returns whether a selector matches any of its pods. */
+  /** Returns whether a selector matches any pod of this workload. */
   public boolean isSelectedBy(Selector selector) {
     boolean isAny = object.is("StatefulSet") && selector.selectsSinglePods();
     int pods = isAny ? Math.min(replicas, MAX_PODS) : 1;
@@ -120,19 +122,21 @@ public record Workload(
     return false;
   }
 
-  /** Returns whether its pods have the network of their node, with its name and its ports. */
+  /**
+   * Returns whether the pods use {@code hostNetwork} and so share the node's host name and ports.
+   */
   public boolean isOnHostNetwork() {
     return podSpec().textAt("hostNetwork").equals("true");
   }
 
-  /** Returns the pod's {@code spec}; the template where it has none. */
+  /** Returns the pod {@code spec}, or the template itself if {@code spec} is missing. */
   public YamlMap podSpec() {
     return template.at("spec") instanceof YamlMap spec ? spec : template;
   }
 
   /**
-   * Returns whether a controller restarts the pods when a ConfigMap or Secret of theirs changes
-   * (Reloader, Wave).
+   * Returns whether Reloader or Wave restarts the pods when one of their ConfigMaps or Secrets
+   * changes.
    */
   public boolean isWatched() {
     return object.annotations().keySet().stream()
@@ -140,7 +144,10 @@ public record Workload(
             || name.equals("wave.pusher.com/update-on-config-change"));
   }
 
-  /** Returns whether its pods ask a webhook for files, as of Vault's agent; a mesh mounts none. */
+  /**
+   * Returns whether an annotation makes a webhook inject files, as the Vault agent does. Service
+   * mesh injection does not count.
+   */
   public boolean hasInjectedFiles() {
     return template.entriesAt("metadata", "annotations").stream()
         .anyMatch(each ->
@@ -148,20 +155,18 @@ public record Workload(
                 && !each.value().textAt().equals("false"));
   }
 
-  /** Returns where the key {@code spec} of the pod template stands. */
+  /** Returns the location of the pod template's {@code spec} key. */
   public Place podSpecPlace() {
     return template.keyPlaceOf("spec");
   }
 
-  /**
-   * Returns where a field of the pods' spec stands; where it is absent, as {@link #podSpecPlace}.
-   */
+  /** Returns the location of a pod spec field, or {@link #podSpecPlace} if the field is absent. */
   public Place podPlaceOf(String field) {
     YamlMap.Entry entry = podSpec().byName().get(field);
     return entry == null ? podSpecPlace() : entry.keyPlace();
   }
 
-  /** Returns the name of one of its pods; a guess is made for none but a StatefulSet and a Pod. */
+  /** Returns the name of a pod. Except for a StatefulSet or Pod, the name ends in {@code -?}. */
   public String podName(int index) {
     return switch (object.kind()) {
       case "StatefulSet" -> object.name() + "-" + (firstOrdinal + index);
@@ -170,22 +175,22 @@ public record Workload(
     };
   }
 
-  /** Returns the Service below which its pods have DNS names; empty where they have none. */
+  /** Returns the name of the Service that gives the pods DNS names, or an empty string. */
   public String subdomain() {
     return object.is("StatefulSet")
         ? object.node().textAt("spec", "serviceName")
         : podSpec().textAt("subdomain");
   }
 
-  /** Returns where the number of its pods stands: the key {@code replicas}, or the one above. */
+  /** Returns the location of the {@code replicas} key, or of its parent if it is absent. */
   public Place replicasPlace() {
     return object.keyPlaceOf("spec", "replicas");
   }
 
   /**
-   * Returns the volumes that the pods get from the pod template. Those with the name of a claim
-   * template are not among them: the StatefulSet controller puts the claim in their place
-   * ({@code updateStorage} in Kubernetes' stateful_set_utils.go).
+   * Returns the volumes of the pod template. Volumes with the same name as a volume claim template
+   * are excluded, because the StatefulSet controller replaces them ({@code updateStorage} in
+   * Kubernetes' stateful_set_utils.go).
    */
   public List<YamlMap> volumes() {
     List<YamlMap> volumes = new ArrayList<>();
@@ -204,8 +209,8 @@ public record Workload(
   }
 
   /**
-   * Returns what a volume of the pod is made of, as its key in the manifest: {@code configMap},
-   * {@code emptyDir}; empty for a claim template and for what the pod does not have.
+   * Returns the source type of a volume, such as {@code configMap} or {@code emptyDir}. Returns an
+   * empty string for a volume claim template or an unknown volume.
    */
   public String volumeSource(String name) {
     Optional<YamlMap> volume = volume(name);
@@ -220,19 +225,19 @@ public record Workload(
   }
 
   /**
-   * Returns whether nothing can be written below a mount: it is mounted so, or the kubelet makes
-   * its files out of objects (Kubernetes page "Volumes").
+   * Returns whether a mount is read-only, either explicitly or because it is a ConfigMap, Secret,
+   * projected or downward API volume. See "Volumes" in the Kubernetes documentation.
    */
   public boolean isReadOnly(Container.Mount mount) {
     return mount.readOnly() || MADE_OF_OBJECTS.contains(volumeSource(mount.volume()));
   }
 
-  /** Returns the claim templates of a StatefulSet. */
+  /** Returns the volume claim templates of a StatefulSet. */
   public List<YamlNode> claimTemplates() {
     return object.node().itemsAt("spec", "volumeClaimTemplates");
   }
 
-  /** Returns the claim template of a name, if it is a StatefulSet that has it. */
+  /** Returns the volume claim template with the given name, if any. */
   public Optional<YamlMap> claim(String name) {
     for (YamlNode claim : claimTemplates()) {
       if (claim instanceof YamlMap map && map.textAt("metadata", "name").equals(name)) {
@@ -242,7 +247,7 @@ public record Workload(
     return Optional.empty();
   }
 
-  /** Returns its kind and name for a message: {@code StatefulSet kafka}. */
+  /** Returns the kind and name for messages, such as {@code StatefulSet kafka}. */
   public String displayName() {
     return object.displayName();
   }

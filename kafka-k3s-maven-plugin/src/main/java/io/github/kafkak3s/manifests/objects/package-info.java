@@ -1,2 +1,2 @@
-/** The Kubernetes objects of a bundle as they are written, each value with its place. */
+/** Typed views of the Kubernetes objects in a bundle, with the source location of each value. */
 package io.github.kafkak3s.manifests.objects;

@@ -5,10 +5,7 @@ import java.util.function.UnaryOperator;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
-/**
- * Computes with whole numbers and variables. An unknown number makes unknown what is computed from
- * it.
- */
+/** Evaluates shell integer arithmetic. If any operand is unknown, the result is unknown. */
 final class Arithmetic {
   private static final Pattern TERM =
       Pattern.compile("\\s*+([-+*/%])?\\s*+(-?[0-9\0]++|[A-Za-z_]\\w*+)\\s*+");
@@ -20,7 +17,7 @@ final class Arithmetic {
 
   private Arithmetic() {}
 
-  /** Returns the variables that an expression changes, with blanks between them. */
+  /** Returns the names of the variables that an expression assigns, separated by spaces. */
   static String assigned(String text) {
     StringJoiner names = new StringJoiner(" ");
     for (Matcher each = ASSIGNED.matcher(text); each.find(); ) {
@@ -30,10 +27,10 @@ final class Arithmetic {
   }
 
   /**
-   * Returns the value of an expression; null where it is unknown.
+   * Returns the value of an expression, or null if it is unknown.
    *
-   * @param values from a variable's name to its raw text; null where it is unset
-   * @throws ArithmeticException if it is not followed, or has no value
+   * @param values maps a variable name to its raw text, or to null if the variable is unset
+   * @throws ArithmeticException if the expression is unsupported or invalid
    */
   static Long value(String text, UnaryOperator<String> values) {
     String expression = text.replace("\"", "");
@@ -76,7 +73,7 @@ final class Arithmetic {
 
   private static long number(String raw) {
     if (raw != null && !ShellText.isKnown(raw)) {
-      // Any number that others can be divided by.
+      // Use a nonzero placeholder so that division does not fail.
       return 1;
     }
     String digits = raw == null ? "" : raw.strip();

@@ -6,14 +6,15 @@ import io.github.kafkak3s.manifests.shell.Syntax.Assignment;
 import java.util.ArrayList;
 import java.util.List;
 
-/** The shell's own commands. */
+/** Simulates the shell's builtin commands. */
 record Builtins(RunState run, Interpreter interpreter, SimpleCommands commands, Launcher launcher) {
 
-  /** Runs a command of the shell's own; returns false where it is none. */
+  /** Runs a builtin. Returns false if the name is not a builtin. */
   boolean run(String name, List<ShellField> arguments, List<Assignment> declared) {
     List<String> words = SimpleCommands.texts(arguments);
     switch (name) {
-      // Behind break and continue is the rest of a body that may be left out.
+      // break and continue are no-ops, since the enclosing loop body is already treated as
+      // optional.
       case ":", "true", "trap", "umask", "ulimit", "shopt", "hash", "alias", "break", "continue" ->
         run.state.status = 0;
       case "false" -> run.state.status = 1;
@@ -88,7 +89,7 @@ record Builtins(RunState run, Interpreter interpreter, SimpleCommands commands, 
       commands.assign(assignment);
       names.add(assignment.name());
     }
-    // The status of a $( ) in a value is lost here, unlike that of a plain assignment.
+    // Unlike a plain assignment, a declaration discards the exit status of a $( ) in its value.
     run.state.status = 0;
     for (String word : words.subList(first, words.size())) {
       int equals = word.indexOf('=');
@@ -102,7 +103,7 @@ record Builtins(RunState run, Interpreter interpreter, SimpleCommands commands, 
       if (equals >= 0) {
         run.assign(name, word.substring(equals + 1));
       } else if (isLocal) {
-        // Some shells keep the outer value, others do not.
+        // Shells differ in whether a local variable inherits the outer value.
         run.forget(name);
       }
       names.add(name);
@@ -119,7 +120,8 @@ record Builtins(RunState run, Interpreter interpreter, SimpleCommands commands, 
   }
 
   /**
-   * Notes what a variable was before a function declares it as its own, if it does on each branch.
+   * Saves the outer value of a variable that a function declares local. If the declaration is
+   * conditional, the saved value is unknown.
    */
   private void keep(String name, boolean isLocal) {
     if (isLocal) {
@@ -142,7 +144,10 @@ record Builtins(RunState run, Interpreter interpreter, SimpleCommands commands, 
     }
   }
 
-  /** Returns the status that {@code exit} and {@code return} are given, or the last one. */
+  /**
+   * Returns the argument of {@code exit} or {@code return}, or the last exit status if there is
+   * none.
+   */
   private int status(List<String> words) {
     if (words.isEmpty()) {
       return run.state.status;
@@ -204,7 +209,7 @@ record Builtins(RunState run, Interpreter interpreter, SimpleCommands commands, 
       content = Content.of(LocatedText.at(run.position().place(), functions));
     }
     if (content == null || !content.isKnown()) {
-      // It sets options of the shell, and no variables.
+      // This Confluent file only sets shell options and does not change variables.
       if (!path.equals("/etc/confluent/docker/bash-config")) {
         run.unresolved(
             "the unknown content of a file that is read as a script: " + ShellText.ofRaw(path));

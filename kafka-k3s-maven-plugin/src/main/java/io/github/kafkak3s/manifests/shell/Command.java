@@ -5,18 +5,19 @@ import java.util.List;
 import java.util.Set;
 
 /**
- * A program that a script calls. The shell's own commands and programs that only filter text are
- * not listed.
+ * An invocation of an external program in a script. Shell builtins and text filters are not
+ * included.
  *
- * @param words name and arguments
- * @param directory the working directory, which relative names are below
- * @param place where the call stands
- * @param unseen those of its words that name files by absolute paths of which nothing is known when
- *     it runs: neither mounted nor written so far
- * @param certain whether it runs on every path through the script that does not fail before
- * @param manner how it is started
- * @param failure what becomes of the script where the program fails
- * @param isLast whether no other command of the script can follow it
+ * @param words the program name and arguments
+ * @param directory the working directory
+ * @param place the location of the invocation
+ * @param unseen the absolute path arguments that are neither mounted nor written before the program
+ * runs
+ * @param certain whether the program runs on every path through the script that has not failed
+ * earlier
+ * @param manner how the program is started
+ * @param failure how the script reacts if the program fails
+ * @param isLast whether this is the last command of the script
  */
 public record Command(
     List<Word> words,
@@ -33,39 +34,42 @@ public record Command(
   }
 
   /**
-   * A word after all expansions but that of file names.
+   * A shell word after all expansions except globbing.
    *
-   * @param text the word
-   * @param isPattern whether it is an unquoted pattern of file names, as {@code /etc/secrets/*}
+   * @param text the expanded text
+   * @param isPattern whether the word is an unquoted glob, such as {@code /etc/secrets/*}
    */
   public record Word(ShellText text, boolean isPattern) {}
 
   /** How a program is started. */
   public enum Manner {
-    /** The script waits for it. */
+    /** The script waits for the program to exit. */
     FOREGROUND,
-    /** By {@code &}. */
+    /** The program is started with {@code &}. */
     BACKGROUND,
-    /** In a pipeline: the shell stays and waits for it, also with {@code exec}. */
+    /** The program is part of a pipeline, so the shell keeps running even with {@code exec}. */
     PIPED,
     /**
-     * It takes the place of the shell, and its process id: by {@code exec}, as a container's own
-     * command, or as all that {@code sh -c} has to run.
+     * The program replaces the shell and inherits its PID: it is run with {@code exec}, is the
+     * container's command, or is the only command of {@code sh -c}.
      */
     EXEC
   }
 
-  /** What becomes of a script where a program fails. */
+  /** How a script reacts when a program fails. */
   public enum Failure {
-    /** It goes on. */
+    /** The script continues. */
     IGNORED,
-    /** It asks: a condition, {@code ||}, {@code &&} or {@code $?}. */
+    /** The script tests the exit status with a condition, {@code ||}, {@code &&} or {@code $?}. */
     TESTED,
-    /** It ends, by {@code set -e}, or as this is the end. */
+    /** The script exits, because of {@code set -e} or because this is its last command. */
     STOPS
   }
 
-  /** Returns what a container runs without a shell, behind its wrappers. */
+  /**
+   * Creates the command for a container that runs without a shell. Wrappers such as {@code tini}
+   * are skipped.
+   */
   public static Command ofContainer(List<ShellText> words, Place place) {
     int program = words.isEmpty()
         ? 0
@@ -81,7 +85,7 @@ public record Command(
         true);
   }
 
-  /** Returns the last segment of the program's path; unknown where the path ends so. */
+  /** Returns the base name of the program, which may be unknown. */
   public ShellText program() {
     return ShellText.ofRaw(Programs.name(words.get(0).text().raw()));
   }
@@ -90,7 +94,7 @@ public record Command(
     return place.equals(other.place) && words.equals(other.words);
   }
 
-  /** Returns the same as a text; empty where it is unknown. */
+  /** Returns the base name of the program, or an empty string if it is unknown. */
   public String name() {
     return program().known().orElse("");
   }
@@ -100,7 +104,7 @@ public record Command(
     return words.stream().skip(1).map(Word::text).toList();
   }
 
-  /** Returns the words with a blank between them. */
+  /** Returns the command line, with words separated by spaces. */
   public String text() {
     StringBuilder shown = new StringBuilder();
     for (Word word : words) {

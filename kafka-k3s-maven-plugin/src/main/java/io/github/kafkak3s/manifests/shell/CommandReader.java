@@ -19,7 +19,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.regex.Pattern;
 
-/** Reads commands: lists, pipelines and the compound ones. */
+/** Parses shell command lists, pipelines and compound commands. */
 final class CommandReader {
   private static final List<String> CLOSING =
       List.of("then", "else", "elif", "fi", "do", "done", "esac", "}");
@@ -36,7 +36,7 @@ final class CommandReader {
     simple = new SimpleReader(in);
   }
 
-  /** Reads a whole script; what cannot be read ends it, as it does in a shell. */
+  /** Parses a whole script. As in a real shell, the commands before a syntax error are kept. */
   static Script script(String text) {
     Cursor in = new Cursor(text);
     CommandReader reader = new CommandReader(in);
@@ -53,7 +53,7 @@ final class CommandReader {
     }
   }
 
-  /** Reads commands up to a word or character that closes them, and leaves that. */
+  /** Parses commands up to a closing keyword or character, without consuming it. */
   Block block() throws SyntaxException {
     List<Item> items = new ArrayList<>();
     in.enter();
@@ -78,7 +78,7 @@ final class CommandReader {
       } else if (!isClosed()) {
         throw in.problem("something unexpected");
       }
-      // Whether a failure is looked at shows in the text of the next command alone.
+      // Only the next command's text is checked for a use of the exit status.
       if (!items.isEmpty()
           && in.text.substring(start, Math.min(in.at, in.text.length())).contains("$?")) {
         Item before = items.remove(items.size() - 1);
@@ -122,7 +122,7 @@ final class CommandReader {
     words.hereDocuments();
   }
 
-  /** Passes blank lines and comments. */
+  /** Skips blank lines and comments. */
   private void skipLines() throws SyntaxException {
     for (in.skipBlanks(); in.peek() == '\n'; in.skipBlanks()) {
       newline();
@@ -178,7 +178,7 @@ final class CommandReader {
     return redirects.isEmpty() ? compound : new Redirected(compound, List.copyOf(redirects), line);
   }
 
-  /** Reads a compound command or a function; null where a simple command comes. */
+  /** Parses a compound command or function definition. Returns null if a simple command follows. */
   private Node compound(int line) throws SyntaxException {
     if (in.sees("((")) {
       return let(words.arithmetic(), line);
@@ -216,7 +216,7 @@ final class CommandReader {
     return definition();
   }
 
-  /** Returns what {@code ((expression))} stands for. */
+  /** Converts {@code ((expression))} to the equivalent {@code let} command. */
   private static Node let(Word expression, int line) {
     return new Simple(
         List.of(), List.of(Word.quoted("let", line), expression), List.of(), List.of(), line);
@@ -300,7 +300,10 @@ final class CommandReader {
     return new Loop(new Block(List.of()), name, mayEnd ? null : items, body, line);
   }
 
-  /** Reads up to {@code ]]}; null where an operator is among the words that {@code [ ]} lacks. */
+  /**
+   * Parses the words up to {@code ]]}. Returns null if they use an operator that {@code [ ]} does
+   * not have.
+   */
   private List<Word> tested() throws SyntaxException {
     List<Word> tested = new ArrayList<>();
     boolean isPlain = true;
@@ -317,7 +320,9 @@ final class CommandReader {
     return isPlain ? List.copyOf(tested) : null;
   }
 
-  /** Reads the patterns of {@code case} as tests, in their order; null where none is left. */
+  /**
+   * Parses the clauses of {@code case} into a chain of tests. Returns null if no clause remains.
+   */
   private Node caseClauses(Word subject, int line) throws SyntaxException {
     skipLines();
     if (takesWord("esac")) {

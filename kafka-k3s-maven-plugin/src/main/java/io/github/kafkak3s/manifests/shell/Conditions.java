@@ -5,12 +5,12 @@ import io.github.kafkak3s.manifests.shell.Syntax.Word;
 import java.util.ArrayList;
 import java.util.List;
 
-/** {@code [ … ]} and {@code [[ … ]]}. */
+/** Evaluates the shell tests {@code [ … ]} and {@code [[ … ]]}. */
 final class Conditions {
   private final RunState run;
   private final Expansion words;
 
-  /** What {@code [[ ]]} compares a value with, where that is a pattern; else null. */
+  /** The right operand of a {@code [[ ]]} comparison if it is a glob pattern, or else null. */
   private ShellField pattern;
 
   private boolean asksForDisk;
@@ -22,14 +22,15 @@ final class Conditions {
   }
 
   /**
-   * Returns the status of {@code [[ ]]}; unknown where a pattern stands anywhere but at its end.
+   * Returns the exit status of {@code [[ ]]}. The status is unknown if a pattern is not the last
+   * operand.
    */
   int status(Test test) {
     List<String> operands = new ArrayList<>();
     boolean isPlain = test.words() != null;
     for (Word word : isPlain ? test.words() : List.<Word>of()) {
       ShellField field = words.field(word);
-      // Only what a value is compared with is a pattern here.
+      // Only the right-hand side of a comparison is matched as a pattern.
       pattern = field.isPattern() && operands.size() == 2 ? field : null;
       isPlain &= operands.isEmpty() || !field.isPattern() || pattern != null;
       operands.add(field.raw());
@@ -37,7 +38,7 @@ final class Conditions {
     return isPlain ? status(operands) : ShellState.UNKNOWN;
   }
 
-  /** Returns the status of {@code [ ]}. */
+  /** Returns the exit status of {@code [ ]}. */
   int status(List<String> operands) {
     TriState value = test(operands);
     isNewDisk = value == TriState.UNKNOWN && asksForDisk;
@@ -45,7 +46,7 @@ final class Conditions {
     return value.status();
   }
 
-  /** Returns the value of the words of {@code [ ]}. */
+  /** Evaluates the operands of {@code [ ]}. */
   private TriState test(List<String> operands) {
     int first = 0;
     while (operands.size() - first > 1 && operands.get(first).equals("!")) {

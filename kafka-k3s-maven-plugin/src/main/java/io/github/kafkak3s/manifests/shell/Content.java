@@ -6,14 +6,14 @@ import java.util.Collections;
 import java.util.List;
 import java.util.function.UnaryOperator;
 
-/** What a file or a pipe holds, and where each of its lines comes from. Immutable. */
+/** The content of a file or pipe, with the origin of each line. Immutable. */
 final class Content {
   static final Content EMPTY = new Content("", List.of());
 
-  /** Of a file that was removed, at least on one branch where others leave it empty. */
+  /** Marks a file that was deleted, or deleted on one branch and left empty on the others. */
   static final Content REMOVED = new Content("", List.of());
 
-  /** Of an input of which nothing is known, its place included. */
+  /** Input whose content and origin are both unknown. */
   static final Content LOST = of("\0\n", new ScriptLine(LocatedText.at(Place.ofFile(""), ""), 1));
 
   private final String raw;
@@ -24,13 +24,13 @@ final class Content {
     this.positions = positions;
   }
 
-  /** Returns a text all of whose lines come from one place. */
+  /** Creates content whose lines all originate from one script line. */
   static Content of(String raw, ScriptLine position) {
     int lines = lines(raw);
     return lines == 0 ? EMPTY : new Content(raw, Collections.nCopies(lines, position));
   }
 
-  /** Returns a text whose lines come from the lines of a file. */
+  /** Creates content whose lines originate from the corresponding lines of a file. */
   static Content of(LocatedText text) {
     String raw = text.text().raw();
     ScriptLine[] positions = new ScriptLine[lines(raw)];
@@ -40,7 +40,7 @@ final class Content {
     return new Content(raw, List.of(positions));
   }
 
-  /** Returns a text of which nothing is known. */
+  /** Creates content that is entirely unknown. */
   static Content unknown(ScriptLine position) {
     return of("\0\n", position);
   }
@@ -65,7 +65,7 @@ final class Content {
     return ShellText.isKnown(raw);
   }
 
-  /** Returns the lines without their ends. */
+  /** Returns the lines without line terminators. */
   List<String> lines() {
     return ShellText.lines(raw);
   }
@@ -74,7 +74,7 @@ final class Content {
     return positions.get(index);
   }
 
-  /** Returns where a line stands, counted from 1; the nearest one where there are fewer. */
+  /** Returns the origin of a 1-based line. Out-of-range numbers are clamped. */
   private Place placeOfLine(int line) {
     return positions.isEmpty()
         ? LOST.positions.get(0).place()
@@ -95,7 +95,7 @@ final class Content {
           .plus(other);
     }
     boolean joins = !raw.endsWith("\n");
-    // Any number of lines behind a line that has not ended: even its end is unknown.
+    // Unknown lines are appended to an unterminated line, so the rest of that line is unknown too.
     boolean isOpen = joins && other.raw.startsWith("\0\n");
     String rest = isOpen ? ShellText.ANY + other.raw.substring(2) : other.raw;
     int joined = (joins ? 1 : 0) + (isOpen && rest.length() > 1 ? 1 : 0);
@@ -104,13 +104,15 @@ final class Content {
     return new Content(ShellText.squeezed(raw + rest), all);
   }
 
-  /** Returns the same as a text, in which any number of lines are a part that is not known. */
+  /**
+   * Returns the content as raw text, with each run of unknown lines turned into an unknown part.
+   */
   String asText() {
     String text = raw.startsWith("\0\n") ? ShellText.ANY + raw.substring(2) : raw;
     return text.replace("\n\0\n", "\n\0");
   }
 
-  /** Returns each line changed; a line that becomes null is left out. */
+  /** Applies a function to each line, dropping the lines for which it returns null. */
   Content mapped(UnaryOperator<String> change) {
     Lines out = new Lines();
     List<String> lines = lines();
@@ -123,7 +125,7 @@ final class Content {
     return out.content();
   }
 
-  /** Returns these lines, the last one without a line break where that of the input had none. */
+  /** Removes the final newline if {@code input} has none. */
   Content endingLike(Content input) {
     return ends(input) || raw.isEmpty()
         ? this
@@ -134,10 +136,10 @@ final class Content {
     private final StringBuilder raw = new StringBuilder();
     private final List<ScriptLine> positions = new ArrayList<>();
 
-    /** Whether the last line stands for any number of lines; another such one adds nothing. */
+    /** Whether the last line represents a run of unknown lines. Consecutive runs are merged. */
     private boolean lastUnknown;
 
-    /** Adds a line, or several where the text has line breaks in it. */
+    /** Adds a line, or several lines if the text contains newlines. */
     void add(String line, ScriptLine position) {
       if (line.equals(ShellText.ANY) && lastUnknown) {
         return;
@@ -155,7 +157,7 @@ final class Content {
     }
   }
 
-  /** Returns what two have in common, line by line; what differs is unknown. */
+  /** Merges the content of two branches line by line. Parts that differ become unknown. */
   static Content merged(Content one, Content other) {
     if (one.equals(other)) {
       return other == REMOVED ? other : one;
@@ -190,7 +192,7 @@ final class Content {
       out.add(left.get(i), one.positions.get(i));
     }
     Content merged = out.content().endingLike(ends(one) ? other : one);
-    // Whether the last line has ended may differ as well.
+    // The branches may also differ in the final newline.
     return ends(one) == ends(other) ? merged : merged.plus(of(ShellText.ANY, LOST.position(0)));
   }
 

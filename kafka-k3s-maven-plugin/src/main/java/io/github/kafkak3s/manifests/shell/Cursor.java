@@ -4,9 +4,9 @@ import io.github.kafkak3s.manifests.shell.Syntax.Here;
 import java.util.ArrayDeque;
 import java.util.Deque;
 
-/** Where the parser stands in a script, and the here-documents that it still has to read. */
+/** The parser's position in a script, and the here-documents that it has yet to read. */
 final class Cursor {
-  /** What {@link #peek} returns at the end. */
+  /** The character that {@link #peek} returns at the end of input. */
   static final char END = '\0';
 
   private static final int MAX_DEPTH = 200;
@@ -17,7 +17,7 @@ final class Cursor {
   int line;
   private int depth;
 
-  /** Begins at the beginning of a script. */
+  /** Creates a cursor at the start of a script. */
   Cursor(String text) {
     this(text, 1, 0);
   }
@@ -28,12 +28,12 @@ final class Cursor {
     this.depth = depth;
   }
 
-  /** Returns a cursor over a part of the script that stands in quotes of some kind. */
+  /** Returns a cursor over a quoted part of the script. */
   Cursor inside(String part, int firstLine) {
     return new Cursor(part, firstLine, depth);
   }
 
-  /** Something begins that ends by {@link #leave}. */
+  /** Enters a nested construct and enforces the depth limit. Must be paired with {@link #leave}. */
   void enter() throws SyntaxException {
     if (++depth > MAX_DEPTH) {
       throw problem("nested too deep");
@@ -44,7 +44,10 @@ final class Cursor {
     depth--;
   }
 
-  /** Returns the next character, past line continuations; {@link #END} at the end. */
+  /**
+   * Returns the next character after skipping line continuations, or {@link #END} at the end of
+   * input.
+   */
   char peek() {
     while (at + 1 < text.length() && text.charAt(at) == '\\' && text.charAt(at + 1) == '\n') {
       at += 2;
@@ -53,17 +56,20 @@ final class Cursor {
     return raw();
   }
 
-  /** Returns the next character as it stands. */
+  /** Returns the next character without skipping line continuations. */
   char raw() {
     return at < text.length() ? text.charAt(at) : END;
   }
 
-  /** Returns a later character; {@link #END} past the end. */
+  /**
+   * Returns the character at an offset from the current position, or {@link #END} past the end of
+   * input.
+   */
   char raw(int ahead) {
     return at + ahead < text.length() ? text.charAt(at + ahead) : END;
   }
 
-  /** Takes the next character as it stands. */
+  /** Consumes the next character without skipping line continuations. */
   char take() {
     char c = raw();
     at++;
@@ -77,13 +83,13 @@ final class Cursor {
     return peek() == END;
   }
 
-  /** Returns whether a text comes next. */
+  /** Returns whether the input continues with the given text. */
   boolean sees(String next) {
     peek();
     return text.startsWith(next, at);
   }
 
-  /** Takes a text if it comes next. */
+  /** Consumes the given text if the input continues with it. */
   boolean takes(String next) {
     if (!sees(next)) {
       return false;
@@ -92,14 +98,14 @@ final class Cursor {
     return true;
   }
 
-  /** Takes a text that must come next. */
+  /** Consumes the given text, or throws a syntax error. */
   void expect(String next) throws SyntaxException {
     if (!takes(next)) {
       throw problem("no " + next);
     }
   }
 
-  /** Passes blanks and line continuations, and a comment. */
+  /** Skips whitespace, line continuations and a trailing comment. */
   void skipBlanks() {
     while (peek() == ' ' || peek() == '\t' || peek() == '\r') {
       at++;
@@ -123,7 +129,7 @@ final class Cursor {
     return isNameStart(c) || c >= '0' && c <= '9';
   }
 
-  /** Returns whether a character ends a word when it stands without quotes. */
+  /** Returns whether an unquoted character ends a word. */
   static boolean isMeta(char c) {
     return switch (c) {
       case ' ', '\t', '\r', '\n', ';', '&', '|', '<', '>', '(', ')', END -> true;
@@ -131,7 +137,7 @@ final class Cursor {
     };
   }
 
-  /** Takes a name; an empty text where none comes next. */
+  /** Consumes an identifier. Returns an empty string if none follows. */
   String name() {
     int start = at;
     if (isNameStart(peek())) {

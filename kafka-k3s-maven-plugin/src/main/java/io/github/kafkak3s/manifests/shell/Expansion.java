@@ -9,7 +9,9 @@ import io.github.kafkak3s.manifests.shell.Syntax.UnknownPart;
 import io.github.kafkak3s.manifests.shell.Syntax.Word;
 import java.util.List;
 
-/** Expands words: parameters, arithmetic, the output of commands and fields. */
+/**
+ * Expands shell words: parameter expansion, arithmetic, command substitution and field splitting.
+ */
 final class Expansion {
   private final RunState run;
   private final Interpreter interpreter;
@@ -32,7 +34,10 @@ final class Expansion {
     return fields.fields();
   }
 
-  /** Expands a word that stays one: a value, a pattern, the target of a redirection. */
+  /**
+   * Expands a word without field splitting, as for an assignment value, a pattern or a redirection
+   * target.
+   */
   ShellField field(Word word) {
     FieldList fields = new FieldList(false, true);
     append(word, fields);
@@ -60,7 +65,7 @@ final class Expansion {
     append(word.parts(), fields);
   }
 
-  /** Adds the parts of a word; the first one may begin with a tilde. */
+  /** Expands the parts of a word. A leading tilde is expanded only in the first part. */
   void append(List<Part> parts, FieldList fields) {
     for (int i = 0; i < parts.size(); i++) {
       Part part = parts.get(i);
@@ -90,7 +95,7 @@ final class Expansion {
     fields.literal(text, literal.quoted());
   }
 
-  /** Returns the value of an arithmetic expression; null where it is unknown. */
+  /** Returns the value of an arithmetic expression, or null if it is unknown. */
   Long calculate(String text) {
     try {
       return Arithmetic.value(text, name -> run.variable(name).value());

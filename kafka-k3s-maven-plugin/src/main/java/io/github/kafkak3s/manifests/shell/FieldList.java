@@ -3,7 +3,7 @@ package io.github.kafkak3s.manifests.shell;
 import java.util.ArrayList;
 import java.util.List;
 
-/** Makes fields of the parts of words, and splits at blanks where nothing is quoted. */
+/** Assembles expanded word parts into fields, splitting unquoted text at whitespace. */
 final class FieldList {
   private final List<ShellField> fields = new ArrayList<>();
   private final boolean splits;
@@ -13,9 +13,10 @@ final class FieldList {
   private int breaks;
 
   /**
-   * Begins without fields.
+   * Creates an empty list.
    *
-   * @param isAtBlanks whether they are split at blanks, and not by an {@code IFS} of the script
+   * @param isAtBlanks whether {@code IFS} has its default value, so that fields are split at
+   * whitespace
    */
   FieldList(boolean splits, boolean isAtBlanks) {
     this.splits = splits;
@@ -36,19 +37,19 @@ final class FieldList {
     return current;
   }
 
-  /** Notes that {@code "$@"} has no items: then the quotes make no field either. */
+  /** Handles an empty {@code "$@"}, which produces no field despite the quotes. */
   void nothing() {
     if (current != null && current.isEmpty()) {
       current = null;
     }
   }
 
-  /** Adds text that is written in the script. */
+  /** Appends literal text from the script. */
   void literal(String text, boolean quoted) {
     current().add(text, quoted);
   }
 
-  /** Adds what an expansion gave. */
+  /** Appends the result of an expansion. */
   void value(String raw, boolean quoted) {
     if (quoted || !splits) {
       current().add(raw, quoted);
@@ -72,7 +73,7 @@ final class FieldList {
     }
   }
 
-  /** Ends the field that was begun, if one was. */
+  /** Ends the current field, if there is one. */
   void finish() {
     if (current != null) {
       fields.add(current);

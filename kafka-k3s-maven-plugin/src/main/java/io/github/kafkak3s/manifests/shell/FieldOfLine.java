@@ -6,9 +6,9 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /**
- * {@code cut -d- -f2}, {@code awk -F- '{print $NF}'} and {@code awk '{print $2}'}: one field of
- * each line. Start scripts take a pod's number or an id of {@code meta.properties} by it; several
- * fields and other programs are not followed.
+ * Simulates extracting one field per line, as in {@code cut -d- -f2}, {@code awk -F- '{print $NF}'}
+ * and {@code awk '{print $2}'}. Start scripts use this to get a pod ordinal or an ID from {@code
+ * meta.properties}. Multiple fields and other awk programs are not supported.
  */
 final class FieldOfLine {
   private static final Pattern PRINT =
@@ -40,7 +40,7 @@ final class FieldOfLine {
     String between = separator;
     String chosen = field;
     Pattern split = Pattern.compile(Pattern.quote(separator));
-    // A line without a separator stays as it is.
+    // cut prints a line without a separator unchanged.
     return Filters.Result.of(filters
         .read(files)
         .mapped(line -> field(line, split, line.contains(between) ? chosen : "1")));
@@ -56,7 +56,7 @@ final class FieldOfLine {
     }
     Matcher program = PRINT.matcher(at < arguments.size() ? arguments.get(at) : "");
     List<String> files = arguments.subList(Math.min(at + 1, arguments.size()), arguments.size());
-    // A longer separator is an expression, and some take the letter t for a tab.
+    // A longer separator is a regular expression, and some awk versions treat "t" as a tab.
     boolean isPlain = isCharacter(separator) && !"t\\".contains(separator);
     if (!isPlain || !program.matches() || files.stream().anyMatch(file -> file.contains("="))) {
       return filters.notUnderstood("awk");
@@ -76,7 +76,8 @@ final class FieldOfLine {
     String[] fields = split.split(line, -1);
     boolean isLast = field.equals("NF");
     int index = isLast ? fields.length - 1 : Integer.parseInt(field) - 1;
-    // An unknown part may contain separators: fields are counted up to it, from either end.
+    // An unknown part may contain separators, so fields can only be counted up to it from either
+    // end.
     for (int i = isLast ? index : 0; i <= index && i < fields.length; i++) {
       if (!ShellText.isKnown(fields[i])) {
         return ShellText.ANY;

@@ -4,10 +4,10 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.TreeSet;
 
-/** What {@code cp}, {@code mv} and their like do to files. */
+/** Simulates the effect of {@code cp}, {@code mv} and similar commands on files. */
 record FileCommands(RunState run) {
 
-  /** Copies or moves files, by the words behind the name of the program. */
+  /** Copies or moves files, given the command's arguments. */
   void copy(List<ShellField> words, boolean moves) {
     List<ShellField> sources = new ArrayList<>(words);
     sources.removeIf(word -> word.raw().startsWith("-"));
@@ -50,14 +50,20 @@ record FileCommands(RunState run) {
     }
   }
 
-  /** Returns whether it is a directory: one that holds a file, or whose name looks like one. */
+  /**
+   * Guesses whether the target is a directory, because it contains a known file or is named like a
+   * directory.
+   */
   private boolean isDirectory(String from, String to) {
     return run.file(to) == null
         && (known().stream().anyMatch(path -> path.startsWith(to + "/"))
             || isNamedLikeFile(from) && Programs.name(to).indexOf('.') < 0);
   }
 
-  /** Returns whether a path ends with a name like {@code server.properties}, not {@code logs}. */
+  /**
+   * Returns whether a path's last segment has an extension, like {@code server.properties} but
+   * unlike {@code logs}.
+   */
   static boolean isNamedLikeFile(String path) {
     return RunState.isFile(path) && Programs.name(path).indexOf('.') > 0;
   }
@@ -69,7 +75,7 @@ record FileCommands(RunState run) {
     return known;
   }
 
-  /** Returns the known files that a pattern or a directory means. */
+  /** Returns the known files that match a glob or are inside a directory. */
   private List<String> below(ShellField source, String from, String directory) {
     ShellField pattern = new ShellField();
     pattern.add(from, false);

@@ -3,22 +3,22 @@ package io.github.kafkak3s.manifests.shell;
 import java.util.List;
 import java.util.Set;
 
-/** The programs that turn text into text. */
+/** Simulates text filters such as {@code cat}, {@code sed} and {@code grep}. */
 record Filters(RunState run) {
-  /** Programs of which is known that they change nothing, and not what they say. */
+  /** Programs that have no side effects and whose output is unknown. */
   private static final Set<String> PRINTING = Set.of("""
       basename dirname date uuidgen nproc id whoami uname arch pwd stat ls find pgrep ps env printenv which realpath readlink getent nslookup host dig od xxd \
       sha256sum md5sum base64 jq yq df du \
       """.split(" "));
 
-  /** What a filter writes, and how it ends. */
+  /** The output and exit status of a filter. */
   record Result(Content out, int status) {
     static Result of(Content out) {
       return new Result(out, 0);
     }
   }
 
-  /** Runs a filter; returns false where the program is none. */
+  /** Runs a filter. Returns false if the program is not a filter. */
   boolean run(String name, List<String> arguments) {
     Result result = switch (name) {
       case "cat" -> cat(arguments);
@@ -44,7 +44,7 @@ record Filters(RunState run) {
     return true;
   }
 
-  /** Returns the result of a call that is not followed. */
+  /** Records an unsupported invocation and returns unknown output. */
   Result notUnderstood(String what) {
     run.unresolved("the output of " + what);
     return new Result(Content.unknown(run.position()), ShellState.UNKNOWN);
@@ -70,7 +70,7 @@ record Filters(RunState run) {
     return Result.of(Content.of(run.budget.text(raw) + "\n", run.position()));
   }
 
-  /** Takes what is left of the input. */
+  /** Consumes the rest of standard input. */
   private Content input() {
     Content input = run.state.in;
     run.state.in = Content.EMPTY;
@@ -78,7 +78,7 @@ record Filters(RunState run) {
     return input;
   }
 
-  /** Returns what the named files hold one after the other, or the input where none is named. */
+  /** Returns the concatenated content of the files, or standard input if no file is given. */
   Content read(List<String> files) {
     if (files.isEmpty()) {
       return input();

@@ -3,7 +3,7 @@ package io.github.kafkak3s.manifests.shell;
 import java.util.List;
 import java.util.regex.Matcher;
 
-/** {@code grep}: chooses lines, or asks whether there is one. */
+/** Simulates {@code grep}. */
 record Grep(RunState run, Filters filters) {
 
   Filters.Result run(String name, List<String> arguments) {

@@ -1,9 +1,9 @@
 package io.github.kafkak3s.manifests.shell;
 
 /**
- * What the scripts of known images define for start scripts to call, said in shell: the lines below
- * {@code /opt/bitnami/scripts} of bitnami/kafka that change the properties file of a node, on which
- * Bitnami's chart builds.
+ * Shell equivalents of the library functions that known images provide to start scripts. Covers the
+ * functions in {@code /opt/bitnami/scripts} of bitnami/kafka that edit the properties file, which
+ * Bitnami's Helm chart uses.
  */
 final class ImageLibraries {
   private static final String BITNAMI = "/opt/bitnami/scripts/lib";
@@ -34,7 +34,9 @@ final class ImageLibraries {
 
   private ImageLibraries() {}
 
-  /** Returns the functions that reading a file defines; empty where they are not known. */
+  /**
+   * Returns the function definitions for a sourced file, or an empty string if the file is unknown.
+   */
   static String functions(String path) {
     return path.startsWith(BITNAMI) ? BITNAMI_FUNCTIONS : "";
   }

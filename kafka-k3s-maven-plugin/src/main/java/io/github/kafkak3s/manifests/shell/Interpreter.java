@@ -18,31 +18,34 @@ import java.util.List;
 import java.util.Map;
 
 /**
- * Runs commands. If a condition is not known, both branches run; where they join, what differs is
- * unknown. The body of a loop may be left out, and what it changes is unknown.
+ * An abstract interpreter for shell scripts. If a condition is unknown, it runs both branches and
+ * marks the differences as unknown. A loop body may be skipped, so anything it changes becomes
+ * unknown.
  */
 final class Interpreter {
   /**
-   * After so many runs of a body, what depends on what it changes is unknown as well, and so is a
-   * file that every further run would change.
+   * The number of times a loop body is run. After that, values that depend on its changes are
+   * unknown, as are files that are still changing.
    */
   private static final int ROUNDS = 3;
 
-  /** The states in which branches have left a shell, or a part of one in parentheses. */
+  /** The final states of the branches that have exited a shell or subshell. */
   static final class Exits {
     final List<ShellState> ended = new ArrayList<>();
 
-    /** Branches that handed over to another program by {@code exec}. */
+    /** The branches that replaced the shell with another program through {@code exec}. */
     final List<ShellState> replaced = new ArrayList<>();
 
-    /** Branches that have left the function or file that runs; null outside of any. */
+    /**
+     * The branches that returned from the current function or sourced file; null at the top level.
+     */
     List<ShellState> returned;
   }
 
   final RunState run;
   final Expansion expansion;
 
-  /** Of the shell that runs. */
+  /** The exited branches of the current shell. */
   Exits exits = new Exits();
 
   private final SimpleCommands simple;
@@ -55,7 +58,7 @@ final class Interpreter {
     simple = new SimpleCommands(run, this, redirections);
   }
 
-  /** Runs a whole script, here or as a part of another one. */
+  /** Runs a whole script, either standalone or sourced by another script. */
   void script(LocatedText text) {
     run.source = text;
     String raw = text.text().raw();
@@ -77,7 +80,7 @@ final class Interpreter {
     }
   }
 
-  /** Runs commands one after the other, until the branch ends. */
+  /** Runs commands in sequence until the branch exits. */
   private void block(Block block) {
     boolean isLast = run.isLast;
     int left = block.items().size();
@@ -108,7 +111,6 @@ final class Interpreter {
     run.state.status = 0;
   }
 
-  /** Runs one command. */
   private void node(Node node) {
     run.budget.step();
     run.budget.enter();
@@ -153,7 +155,10 @@ final class Interpreter {
     }
   }
 
-  /** Applies {@code set -e}: what may have failed has not, or the script has ended. */
+  /**
+   * Applies {@code set -e}: a known failure exits the script, and an unknown status is assumed to
+   * be success.
+   */
   private void stopOnError() {
     if (run.state == null || !run.state.errexit || run.handledFailures > 0) {
       return;
@@ -166,9 +171,9 @@ final class Interpreter {
   }
 
   /**
-   * Ends the shell, or the part in parentheses, on this branch.
+   * Exits the shell or subshell on the current branch.
    *
-   * @param what why, for the case that it fails
+   * @param what the reason, reported if the status is a failure
    */
   void exit(int status, String what) {
     run.state.status = status;
@@ -178,7 +183,7 @@ final class Interpreter {
     leave(exits.ended);
   }
 
-  /** Ends this branch, whose state goes on elsewhere, if at all. */
+  /** Ends the current branch and saves its state in {@code left}. */
   void leave(List<ShellState> left) {
     run.jumps += left == exits.ended && run.state.hasFailed() ? 0 : 1;
     left.add(run.state);
@@ -193,13 +198,13 @@ final class Interpreter {
     }
     boolean counts = isList && run.expectsSuccess && run.conditionDepth == 0;
     if (counts && run.state.status == ShellState.UNKNOWN) {
-      // Who writes mkdir a && cp b a counts on success.
+      // In a list like "mkdir a && cp b a", the author expects the first command to succeed.
       run.state.status = 0;
     }
     branch(() -> part(choice.then(), isList), () -> part(choice.otherwise(), isList));
   }
 
-  /** Runs a command whose failure decides something. */
+  /** Runs a command whose exit status is tested. */
   private void condition(Node node, boolean isAsked) {
     run.handledFailures++;
     run.conditionDepth += isAsked ? 1 : 0;
@@ -217,8 +222,9 @@ final class Interpreter {
   }
 
   /**
-   * Takes the branch of the status, or both where it is not known. What a script reads from a
-   * formatted disk is what a new one was formatted with, so that variables hold that.
+   * Takes the branch selected by the exit status, or both if the status is unknown. If the
+   * condition tests for an unformatted disk, values read from a formatted disk are assumed to equal
+   * the values that a new disk is formatted with.
    */
   private void branch(Runnable whenTrue, Runnable whenFalse) {
     ShellState state = run.state;
@@ -254,8 +260,8 @@ final class Interpreter {
   }
 
   /**
-   * Runs the body of a loop once for each word of {@code for}. Where these are not known, and of
-   * any other loop, the body may be left out, and what it changes is unknown.
+   * Runs the body of a {@code for} loop once per word. If the words are unknown, and for all other
+   * loops, the body is optional and anything it changes becomes unknown.
    */
   private void loop(Loop loop) {
     run.line = loop.line();
@@ -339,7 +345,7 @@ final class Interpreter {
     }
   }
 
-  /** Runs something in a shell of its own: only files and the status come back. */
+  /** Runs code in a subshell. Only file changes and the exit status propagate to the parent. */
   void subshell(Runnable body) {
     run.subshellDepth++;
     ShellState outer = run.state;
@@ -355,7 +361,7 @@ final class Interpreter {
       each.status = ShellState.UNKNOWN;
       last = run.merged(last, each);
     }
-    // Without any, the inner shell never ends, and nothing behind it runs.
+    // If no branch exits, the subshell never terminates and the following commands never run.
     if (last != null) {
       run.state = outer;
       outer.files.clear();
@@ -364,7 +370,7 @@ final class Interpreter {
     }
   }
 
-  /** Runs something in a shell that takes the place of this one: this branch continues there. */
+  /** Runs code in a new shell that replaces the current shell, as with {@code exec}. */
   void replacement(Runnable body) {
     Exits inner = shell(body);
     exits.ended.addAll(inner.ended);
@@ -390,13 +396,13 @@ final class Interpreter {
     return inner;
   }
 
-  /** Returns what commands write, without the line breaks at its end. */
+  /** Returns the output of a command substitution, without trailing newlines. */
   String capture(Block body) {
     Content content = output(body);
     String raw = content.asText();
     int end = raw.length();
     boolean endsUnknown = false;
-    // An unknown end may be empty, and then the line breaks before it go too.
+    // An unknown suffix may be empty, in which case the newlines before it are stripped too.
     while (end > 0 && (raw.charAt(end - 1) == '\n' || raw.charAt(end - 1) == ShellText.GAP)) {
       end--;
       endsUnknown |= raw.charAt(end) == ShellText.GAP;
@@ -412,7 +418,7 @@ final class Interpreter {
     run.isLast = false;
     subshell(() -> {
       run.state.out = pipe;
-      // Without its posix mode, bash does not take -e into $( ).
+      // Outside POSIX mode, bash does not inherit -e in $( ).
       run.state.errexit = false;
       block(body);
     });
@@ -427,7 +433,7 @@ final class Interpreter {
     return run.state.files.remove(pipe);
   }
 
-  /** Calls a function. What it declares as its own is behind it what it was before. */
+  /** Calls a function and then restores the variables that it declared local. */
   void call(ShellState.Body body, List<String> arguments, boolean argumentsUnknown) {
     if (body.node() == null) {
       run.skipCode("an unknown function");
@@ -442,12 +448,15 @@ final class Interpreter {
     run.locals = outer;
   }
 
-  /** Runs a file as a part of this script. */
+  /** Sources a file into the current script. */
   void source(LocatedText file, List<String> arguments) {
     within(file, arguments, run.state.wordsUnknown, () -> script(file));
   }
 
-  /** Runs something that {@code return} leaves, with positional parameters of its own. */
+  /**
+   * Runs a function body or sourced file, with its own positional parameters and {@code return}
+   * target.
+   */
   private void within(
       LocatedText text, List<String> arguments, boolean argumentsUnknown, Runnable body) {
     run.budget.enter();

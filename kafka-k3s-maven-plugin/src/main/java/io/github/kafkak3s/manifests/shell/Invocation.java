@@ -8,16 +8,16 @@ import java.util.Optional;
 import java.util.Set;
 
 /**
- * What a command line runs, behind wrappers such as {@code tini --}, {@code env A=b} and
- * {@code gosu kafka}: a program, or a shell with its script. Numbers are indexes of its words.
+ * A parsed command line: the program or shell that it runs after wrappers such as {@code tini --},
+ * {@code env A=b} and {@code gosu kafka}. All integers are word indexes.
  *
- * @param program the first word that is no wrapper
- * @param assignments the words of {@code env} that set a variable
+ * @param program the first word that is not part of a wrapper
+ * @param assignments the variable assignments passed to {@code env}
  * @param unset the variables that {@code env -u} removes
- * @param clearsEnvironment whether {@code env -i} removes all but those that it sets
- * @param signalsGroup whether an init program sends signals to all processes that it has started
- * @param shell the flags of the program if it is a shell; with {@code -c} the script is the word
- *     itself, else a file
+ * @param clearsEnvironment whether {@code env -i} clears the inherited environment
+ * @param signalsGroup whether an init wrapper forwards signals to the whole process group
+ * @param shell the shell's flags, if the program is a shell; the script is inline with {@code -c}
+ * and a file otherwise
  */
 public record Invocation(
     int program,
@@ -28,7 +28,10 @@ public record Invocation(
     Optional<ShellFlags> shell) {
   private static final Set<String> SHELLS = Set.of("sh", "bash", "ash", "dash");
 
-  /** A wrapper: its flags that take the next word, and how many words precede the program. */
+  /**
+   * The syntax of a wrapper command: the flags that take a value, and the number of operands before
+   * the program.
+   */
   private record Wrapper(List<String> withValue, int operands) {}
 
   private static final Map<String, Wrapper> WRAPPERS = Map.ofEntries(
@@ -55,7 +58,9 @@ public record Invocation(
     return Map.entry(name, new Wrapper(List.of(flags), operands));
   }
 
-  /** Reads a command line of at least one word. A wrapper without a program is the program. */
+  /**
+   * Parses a non-empty command line. A wrapper with nothing to run counts as the program itself.
+   */
   public static Invocation of(List<String> words) {
     List<Integer> assignments = new ArrayList<>();
     Set<String> unset = new HashSet<>();
@@ -76,7 +81,7 @@ public record Invocation(
       while (name.equals("env") && inner < words.size() && isAssignment(words.get(inner))) {
         inner++;
       }
-      // env -S splits a word into a command line, which is not followed.
+      // env -S splits a word into a new command line, which is not supported.
       if (inner >= words.size() || name.equals("env") && flags.contains("-S")) {
         break;
       }
@@ -105,17 +110,20 @@ public record Invocation(
     return equals > 0 && Shell.isName(word.substring(0, equals));
   }
 
-  /** Returns the index of a shell's script, else of the program; past the end without a script. */
+  /**
+   * Returns the index of the shell's script, or of the program if it is not a shell. The index is
+   * out of range if the shell has no script.
+   */
   public int script() {
     return shell.isPresent() ? program + 1 + shell.get().count() : program;
   }
 
-  /** Returns whether it is a shell with {@code -c}. */
+  /** Returns whether the program is a shell with {@code -c}. */
   public boolean isInline() {
     return shell.isPresent() && shell.get().isCommand();
   }
 
-  /** Returns whether a wrapper removes a variable. */
+  /** Returns whether a wrapper removes the variable from the environment. */
   public boolean removes(String variable) {
     return clearsEnvironment || unset.contains(variable);
   }

@@ -10,8 +10,8 @@ import java.util.Map;
 import java.util.Set;
 
 /**
- * Calls programs: follows those that are shells or scripts themselves, those that only start
- * another one, text filters and file commands, and lists all the others.
+ * Simulates starting external programs. Shells, scripts, wrappers, text filters and file commands
+ * are interpreted; all other programs are recorded.
  */
 final class Launcher {
   private static final Set<String> COPYING = Set.of("cp", "mv", "ln", "install");
@@ -28,12 +28,12 @@ final class Launcher {
     files = new FileCommands(run);
   }
 
-  /** Calls a program by its words. */
+  /** Starts a program from its command line. */
   void run(List<ShellField> words) {
     call(words, run.isBackground ? Manner.BACKGROUND : Manner.FOREGROUND);
   }
 
-  /** Runs {@code exec}: nothing behind it runs. */
+  /** Runs {@code exec}, which ends the current script. */
   void exec(List<ShellField> words) {
     int first = 0;
     while (first < words.size() && words.get(first).raw().startsWith("-")) {
@@ -73,7 +73,7 @@ final class Launcher {
     run.budget.leave();
   }
 
-  /** Changes the variables as {@code env} does, and returns what they were. */
+  /** Applies the variable changes of {@code env} and returns the previous values. */
   private Map<String, ShellVariable> enter(Invocation invocation, List<ShellField> line) {
     Map<String, ShellVariable> variables = run.state.variables;
     Map<String, ShellVariable> before = new LinkedHashMap<>();
@@ -92,7 +92,7 @@ final class Launcher {
     return before;
   }
 
-  /** Follows {@code sh -c text} and {@code sh file}. */
+  /** Interprets {@code sh -c text} and {@code sh file}. */
   private void shell(Invocation invocation, List<ShellField> line, Manner manner) {
     ShellFlags flags = invocation.shell().orElseThrow();
     List<ShellField> words = line.subList(invocation.program(), line.size());
@@ -114,9 +114,9 @@ final class Launcher {
   }
 
   /**
-   * Runs a script in a new shell, which gets what is exported.
+   * Runs a script in a new shell that inherits the exported variables.
    *
-   * @param words its name and its words
+   * @param words the script name and arguments
    */
   private void nested(LocatedText script, ShellFlags flags, List<ShellField> words, Manner manner) {
     boolean hasName = !words.isEmpty();
@@ -166,7 +166,7 @@ final class Launcher {
     }
     run.state.status = ShellState.UNKNOWN;
     if (COPYING.contains(name)) {
-      // Flags of install have values; its last two words are what it copies, and where to.
+      // The flags of install take values, so use only its last two words: source and target.
       int first = name.equals("install") ? Math.max(1, words.size() - 2) : 1;
       files.copy(words.subList(first, words.size()), name.equals("mv"));
       return;
@@ -192,7 +192,7 @@ final class Launcher {
     return unseen;
   }
 
-  /** A program that is not known may change the files that it is given. */
+  /** Assumes that an unknown program may modify the files passed to it. */
   private void changes(String name, List<ShellField> words) {
     if (Programs.onlyReads(name)) {
       return;

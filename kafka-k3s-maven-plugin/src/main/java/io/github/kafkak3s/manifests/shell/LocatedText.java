@@ -3,7 +3,10 @@ package io.github.kafkak3s.manifests.shell;
 import io.github.kafkak3s.core.diagnostics.Place;
 import java.util.function.IntFunction;
 
-/** A text and where each of its lines stands: a script, a mounted file, or one that was written. */
+/**
+ * A text with the source location of each line: a script, a mounted file, or a file written by a
+ * script.
+ */
 public final class LocatedText {
   private final ShellText text;
   private final IntFunction<Place> places;
@@ -14,15 +17,15 @@ public final class LocatedText {
   }
 
   /**
-   * Returns a text with the places of its lines.
+   * Creates a text with per-line locations.
    *
-   * @param places from the number of a line, counted from 1, to its place; asked only when needed
+   * @param places maps a 1-based line number to its location; called lazily
    */
   public static LocatedText of(ShellText text, IntFunction<Place> places) {
     return new LocatedText(text, places);
   }
 
-  /** Returns a text that is known and stands at one place as a whole. */
+  /** Creates a fully known text whose lines all share one location. */
   public static LocatedText at(Place place, String text) {
     return new LocatedText(ShellText.of(text), line -> place);
   }
@@ -31,12 +34,12 @@ public final class LocatedText {
     return text;
   }
 
-  /** Returns where a line stands, counted from 1. */
+  /** Returns the source location of a 1-based line. */
   public Place placeOfLine(int line) {
     return places.apply(line);
   }
 
-  /** Returns where the first line stands. */
+  /** Returns the source location of the first line. */
   public Place place() {
     return placeOfLine(1);
   }

@@ -7,8 +7,8 @@ import java.util.List;
 import java.util.regex.Matcher;
 
 /**
- * Expands parameters: {@code $name}, with a default, without what matches at an end, or a part of
- * it by its place.
+ * Performs shell parameter expansion: plain {@code $name}, default values, prefix and suffix
+ * removal, and substrings.
  */
 record ParameterValues(RunState run, Expansion expansion) {
 
@@ -36,11 +36,11 @@ record ParameterValues(RunState run, Expansion expansion) {
     fields.value(raw, parameter.quoted());
   }
 
-  /** Adds all positional parameters. */
+  /** Expands {@code $@} and {@code $*}. */
   private void all(ParameterExpansion parameter, FieldList fields) {
     List<String> words = run.state.words;
     if (run.state.wordsUnknown || !parameter.operator().isEmpty()) {
-      // Any number of words, whether it is quoted or not.
+      // The number of words is unknown, even if the expansion is quoted.
       fields.value(ShellText.ANY, false);
       return;
     }
@@ -106,7 +106,9 @@ record ParameterValues(RunState run, Expansion expansion) {
     }
   }
 
-  /** Adds what follows the operator where that is meant, else nothing. */
+  /**
+   * Appends the operator's operand if {@code isMeant} is true, and an empty string if it is false.
+   */
   private void operand(TriState isMeant, ParameterExpansion parameter, FieldList fields) {
     if (isMeant != TriState.YES) {
       fields.value(isMeant == TriState.NO ? "" : ShellText.ANY, parameter.quoted());
@@ -123,7 +125,7 @@ record ParameterValues(RunState run, Expansion expansion) {
     }
   }
 
-  /** Returns a value without what matches at its beginning or end. */
+  /** Removes the prefix or suffix that matches the pattern. */
   private String without(ParameterExpansion parameter, String raw) {
     ShellField pattern = expansion.field(parameter.operand());
     Regex regex = switch (parameter.operator()) {
@@ -144,7 +146,7 @@ record ParameterValues(RunState run, Expansion expansion) {
     return matcher.matches() ? matcher.group(1) : text;
   }
 
-  /** Returns {@code ${name:offset}} or {@code ${name:offset:length}}. */
+  /** Evaluates {@code ${name:offset}} or {@code ${name:offset:length}}. */
   private String part(ParameterExpansion parameter, String raw) {
     String[] range = expansion.text(parameter.operand()).split(":", 2);
     Long from = expansion.calculate(range[0]);
@@ -156,7 +158,7 @@ record ParameterValues(RunState run, Expansion expansion) {
     if (start < 0 || start > raw.length()) {
       return "";
     }
-    // A length below 0 counts from the end.
+    // A negative length counts from the end.
     long end = length < 0 ? raw.length() + length : start + Math.min(length, raw.length() - start);
     return end < start ? ShellText.ANY : raw.substring((int) start, (int) end);
   }

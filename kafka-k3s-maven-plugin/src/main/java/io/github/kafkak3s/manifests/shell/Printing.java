@@ -4,9 +4,11 @@ import java.util.Iterator;
 import java.util.List;
 import java.util.regex.Pattern;
 
-/** {@code echo} and {@code printf}. */
+/** Simulates {@code echo} and {@code printf}. */
 record Printing(RunState run) {
-  /** What some shells read as an escape, and an option that some print. */
+  /**
+   * Matches the backslash escapes and options that {@code echo} handles differently across shells.
+   */
   private static final Pattern DIFFERS =
       Pattern.compile("\\\\[\\\\abcefnrtvxuU0-7]|^-[neE]*[eE][neE]*$");
 
@@ -25,7 +27,7 @@ record Printing(RunState run) {
         return;
       }
       ScriptLine position = new ScriptLine(run.source, argument.line);
-      // A word that may be none has no certain blank at its side.
+      // The word may expand to nothing, so a separating space is not guaranteed.
       boolean isAny = argument.many && text.equals(ShellText.ANY);
       if (i > first && !isAny && !mayVanish) {
         out = out.plus(Content.of(" ", position));
@@ -36,7 +38,9 @@ record Printing(RunState run) {
     run.write(isOpen ? out : out.plus(Content.of("\n", run.position())));
   }
 
-  /** Gives each line its own place where the word has as many line breaks in the script. */
+  /**
+   * Gives each output line its own location, if the script word has the same number of newlines.
+   */
   private Content located(String text, ShellField argument, ScriptLine position) {
     String[] parts = text.split("\n", -1);
     if (parts.length == 1 || parts.length - 1 != argument.breaks) {
@@ -52,7 +56,7 @@ record Printing(RunState run) {
         .plus(Content.of(parts[last], new ScriptLine(run.source, argument.line + last)));
   }
 
-  /** Prints by a format of plain text and {@code %s}; any other one is not followed. */
+  /** Simulates {@code printf}. Only literal text and {@code %s} are supported in the format. */
   void printf(List<ShellField> arguments) {
     List<String> words = SimpleCommands.texts(arguments);
     run.state.status = 0;

@@ -3,7 +3,7 @@ package io.github.kafkak3s.manifests.shell;
 import java.util.List;
 import java.util.Set;
 
-/** What is known of programs by their names. */
+/** Classifies well-known programs by name. */
 final class Programs {
 
   private static final Set<String> ACTIONS = Set.of("""
@@ -30,12 +30,12 @@ final class Programs {
 
   private Programs() {}
 
-  /** Returns a program's name: the last segment of its path. */
+  /** Returns the base name of a program path. */
   static String name(String path) {
     return path.substring(path.lastIndexOf('/') + 1);
   }
 
-  /** Returns whether a program is called for its effect, so that a script expects its success. */
+  /** Returns whether a program is run for its side effect, so that scripts expect it to succeed. */
   static boolean isAction(String name) {
     return ACTIONS.contains(name);
   }
@@ -45,12 +45,15 @@ final class Programs {
     return isAction(name) && !name.startsWith("kafka-storage") && !name.equals("tar");
   }
 
-  /** Returns whether a program changes no file that it is given. */
+  /** Returns whether a program is known not to modify the files passed to it. */
   static boolean onlyReads(String name) {
     return READERS.stream().anyMatch(name::startsWith);
   }
 
-  /** Returns whether it is Kafka's start script or its like, or the entrypoint of a known image. */
+  /**
+   * Returns whether a program is a long-running server, such as Kafka's start script or the
+   * entrypoint of a known image.
+   */
   static boolean runsForever(String name, List<ShellField> words) {
     if (SERVERS.contains(name) || ENTRY_POINTS.contains(words.get(0).raw())) {
       return true;

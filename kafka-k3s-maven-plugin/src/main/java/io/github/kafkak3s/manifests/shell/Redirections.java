@@ -3,10 +3,10 @@ package io.github.kafkak3s.manifests.shell;
 import io.github.kafkak3s.manifests.shell.Syntax.Redirect;
 import java.util.List;
 
-/** Points input and output of a command elsewhere, and back. What goes to errors is not kept. */
+/** Applies and undoes I/O redirections. Standard error is not tracked. */
 record Redirections(RunState run, Expansion expansion) {
 
-  /** Where input and output were. */
+  /** The standard input and output before a redirection. */
   record Saved(String out, Content in, boolean readsElsewhere) {}
 
   Saved apply(List<Redirect> redirects) {
@@ -16,7 +16,7 @@ record Redirections(RunState run, Expansion expansion) {
     return saved;
   }
 
-  /** Undoes it on the branch that continues; what was read of the input stays read. */
+  /** Undoes the redirections on the current branch. Input that was consumed stays consumed. */
   void restore(Saved saved) {
     if (run.state != null) {
       run.state.out = saved.out;
@@ -57,7 +57,7 @@ record Redirections(RunState run, Expansion expansion) {
     }
   }
 
-  /** Opens a file for writing; returns null where what is written does not matter. */
+  /** Opens a file for writing. Returns null if the output is not tracked. */
   private String opened(String target, boolean appends) {
     if (target.equals("/dev/stdout")) {
       return run.state.out;

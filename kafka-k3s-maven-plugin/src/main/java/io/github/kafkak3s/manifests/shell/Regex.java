@@ -6,9 +6,9 @@ import java.util.regex.Pattern;
 import java.util.regex.PatternSyntaxException;
 
 /**
- * A POSIX regular expression of the simple kind: characters, sets, groups, alternatives and
- * repeated characters. An unknown part of a text counts as one character that only {@code .} and
- * negated sets match.
+ * A subset of POSIX regular expressions: literals, bracket expressions, groups, alternation and
+ * single-character repetition. An unknown part of the input counts as one character, which only
+ * {@code .} and negated bracket expressions match.
  */
 final class Regex {
   private static final int MAX_LENGTH = 1_000;
@@ -21,7 +21,7 @@ final class Regex {
     this.alternates = alternates;
   }
 
-  /** Reads an expression; null where it is not of the simple kind. */
+  /** Parses a regular expression. Returns null if it is outside the supported subset. */
   static Regex of(String text, boolean extended) {
     if (text.length() > MAX_LENGTH || !ShellText.isKnown(text)) {
       return null;
@@ -38,11 +38,12 @@ final class Regex {
   }
 
   /**
-   * Reads a pattern of names; null where it is unknown or has a set.
+   * Converts a glob pattern. Returns null if the pattern is unknown or has a bracket expression.
    *
-   * @param quantifier of {@code *}: {@code *} for the longest match, {@code *?} for the shortest
-   * @param before what matches before the pattern, as an expression of Java
-   * @param behind what matches behind it
+   * @param quantifier the quantifier for {@code *}: {@code *} for the longest match, {@code *?} for
+   * the shortest
+   * @param before a Java regular expression to prepend
+   * @param behind a Java regular expression to append
    */
   static Regex ofPattern(ShellField field, String quantifier, String before, String behind) {
     String text = field.raw();
@@ -60,17 +61,17 @@ final class Regex {
     return new Regex(Pattern.compile(out + behind, Pattern.DOTALL), false);
   }
 
-  /** Returns whether what it matches first is also the longest that it could. */
+  /** Returns whether Java's first match is also the longest match, as POSIX requires. */
   boolean isExact() {
     return !alternates;
   }
 
-  /** A match that takes too long ends with the budget. */
+  /** Returns a matcher whose work is charged to the budget, so that slow matches are aborted. */
   Matcher matcher(String text, RunBudget budget) {
     return pattern.matcher(new CountedText(text, () -> budget.work(1)));
   }
 
-  /** Writes an expression in Java's syntax. */
+  /** Translates a POSIX regular expression to Java syntax. */
   private static final class Translation {
     private final String text;
     private final boolean extended;
@@ -79,10 +80,10 @@ final class Regex {
     private int at;
     private int open;
 
-    /** Whether a character or a set stands before, which can be repeated. */
+    /** Whether the previous token is a character or bracket expression, which may be repeated. */
     private boolean isUnit;
 
-    /** Whether an expression, a group or an alternative begins here. */
+    /** Whether the position is at the start of the expression, a group or an alternative. */
     private boolean isStart = true;
 
     Translation(String text, boolean extended) {
@@ -112,7 +113,7 @@ final class Regex {
       open += c == '(' ? 1 : c == ')' ? -1 : 0;
       alternates |= c == '|';
       out.append(c);
-      // What repeats a group captures differs, and so does what * means where it stands first.
+      // Reject repeated groups and a leading *, whose behaviour differs between POSIX and Java.
       boolean isFollowed = c != '{' && c != '}' && open >= 0 && (!repeats || isUnit);
       isUnit = false;
       isStart = c == '(' || c == '|';
@@ -127,7 +128,7 @@ final class Regex {
     }
 
     private boolean plain(char c) {
-      // In a basic expression both are ordinary characters anywhere but at the ends.
+      // In a basic regular expression, ^ and $ are anchors only at the start and end.
       boolean isAnchor = c == '^' && (extended || isStart)
           || c == '$' && (extended || at == text.length() || isBeforeEnd());
       isUnit = !isAnchor;
@@ -148,7 +149,8 @@ final class Regex {
     }
 
     /**
-     * Takes a set without classes and escapes; a backslash before an s is an ordinary character.
+     * Translates a bracket expression. Character classes and escapes are unsupported, but a
+     * backslash before {@code s} is a literal.
      */
     private boolean set() {
       boolean isNegated = text.startsWith("^", at);

@@ -1,20 +1,23 @@
 package io.github.kafkak3s.manifests.shell;
 
-/** What one run may cost; past it everything is unknown. */
+/** Limits the cost of one script run. If a limit is exceeded, all results are unknown. */
 final class RunBudget {
   static final int MAX_TEXT_LENGTH = 1 << 20;
 
   private static final int MAX_STEPS = 100_000;
   private static final int MAX_DEPTH = 300;
 
-  /** Characters copied or compared, so that a few steps on long texts are bounded as well. */
+  /**
+   * The maximum number of characters copied or compared. This bounds short scripts that process
+   * long texts.
+   */
   private static final long MAX_WORK = 20_000_000;
 
   private int steps;
   private int depth;
   private long work;
 
-  /** A bound is reached. */
+  /** Thrown when a limit is exceeded. */
   static final class Exhausted extends RuntimeException {
     private static final long serialVersionUID = 1;
 
@@ -36,7 +39,7 @@ final class RunBudget {
     }
   }
 
-  /** Accounts for a text that was made, and returns it. */
+  /** Charges the budget for a newly built string and returns the string. */
   String text(String text) {
     if (text.length() > MAX_TEXT_LENGTH) {
       throw new Exhausted("a text of more than " + MAX_TEXT_LENGTH + " characters");

@@ -12,9 +12,9 @@ import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
 
-/** What all parts of the evaluator share in one run: where it stands and what it has noted. */
+/** The mutable state that all parts of the interpreter share during one script run. */
 final class RunState {
-  /** The value of {@code IFS} that a shell begins with. */
+  /** The default value of {@code IFS}. */
   static final String BLANKS = " \t\n";
 
   /** Variables that shells set themselves. */
@@ -28,60 +28,60 @@ final class RunState {
   final RunBudget budget = new RunBudget();
   final List<Command> commands = new ArrayList<>();
 
-  /** The state of the branch that runs; null where it has ended. */
+  /** The state of the current branch, or null if that branch has exited. */
   ShellState state;
 
   LocatedText source;
   int line;
 
-  /** The programs that take over, in order. */
+  /** The programs that may become the container's main process, in order. */
   final List<ScriptRun.Start> starts = new ArrayList<>();
 
-  /** Above 0 in a part of the script whose end is not the end of the pod. */
+  /** The subshell nesting depth. Exiting a subshell does not end the container. */
   int subshellDepth;
 
-  /** Above 0 in a stage of a pipeline. */
+  /** The pipeline nesting depth. */
   int pipelineDepth;
 
-  /** Above 0 in the condition of an {@code if} or a loop. */
+  /** The nesting depth of {@code if} and loop conditions. */
   int conditionDepth;
 
   /**
-   * What the last test would have said of a disk that is not formatted yet, where it asked for
-   * {@code meta.properties} and is not known.
+   * The result that the last test would have on an unformatted disk. Set only if that test checked
+   * for {@code meta.properties} and its result is unknown.
    */
   TriState onNewDisk = TriState.UNKNOWN;
 
   /**
-   * Whether the last command was called for what it does, so that the script expects its success.
+   * Whether the last command was run for its side effect, so that the script expects it to succeed.
    */
   boolean expectsSuccess;
 
-  /** Whether the script's own status is that of the command that runs. */
+  /** Whether the current command determines the exit status of the script. */
   boolean isLast = true;
 
-  /** Whether a part of the script cannot be read, so that its outcome is open. */
+  /** Whether the script has a syntax error, which makes its outcome unknown. */
   boolean unreadable;
 
-  /** Above 0 where a failure is looked at and does not end the script. */
+  /** Positive while a failure would be handled instead of ending the script. */
   int handledFailures;
 
-  /** Above 0 where the next command looks at {@code $?}. */
+  /** Positive while the next command reads {@code $?}. */
   int statusReads;
 
-  /** Why the first branch that failed did so; null where none has. */
+  /** The reason for the first failing branch, or null if no branch has failed. */
   Issue failure;
 
-  /** Counts the jumps out of a branch that has not failed: exit, return, exec. */
+  /** The number of times a successful branch has left through exit, return or exec. */
   int jumps;
 
-  /** Whether what runs was started by {@code &}. */
+  /** Whether the current command was started with {@code &}. */
   boolean isBackground;
 
-  /** How the last command of the last {@code $( )} ended: an assignment ends the same way. */
+  /** The exit status of the last {@code $( )}, which becomes the status of an assignment. */
   int substitutionStatus;
 
-  /** What the variables were that the function that runs has declared as its own. */
+  /** The outer values of the variables that the current function has declared local. */
   Map<String, ShellVariable> locals = new HashMap<>();
 
   private final Map<String, Issue> unresolved = new LinkedHashMap<>();
@@ -96,7 +96,7 @@ final class RunState {
     return new ScriptLine(source, line);
   }
 
-  /** Notes something that is not understood, once for each line. */
+  /** Records an unsupported construct, at most once per line. */
   void unresolved(String what) {
     if (unresolved.size() < 100) {
       unresolved.computeIfAbsent(
@@ -105,7 +105,10 @@ final class RunState {
     }
   }
 
-  /** Notes shell code that is not followed: it may have set anything, and its status is unknown. */
+  /**
+   * Records shell code that cannot be interpreted. All variables and the exit status become
+   * unknown.
+   */
   void skipCode(String what) {
     unresolved(what);
     write(Content.unknown(position()));
@@ -117,14 +120,14 @@ final class RunState {
     return List.copyOf(unresolved.values());
   }
 
-  /** Notes why a branch fails; the first reason stays. */
+  /** Records why a branch fails. Only the first reason is kept. */
   void fails(String what) {
     if (failure == null) {
       failure = new Issue(position().place(), what);
     }
   }
 
-  /** Lists a call, once where a loop repeats it. */
+  /** Records a program invocation, ignoring repetitions by a loop. */
   void list(Command command) {
     int first = Math.max(0, commands.size() - 30);
     for (Command other : commands.subList(first, commands.size())) {
@@ -135,7 +138,7 @@ final class RunState {
     commands.add(command);
   }
 
-  /** Notes a program that takes over, once for each call. */
+  /** Records a program that becomes the container's main process, once per invocation. */
   void start(Command command) {
     ScriptRun.Start start =
         new ScriptRun.Start(command, environment(state), unset(state), files(state));
@@ -155,7 +158,7 @@ final class RunState {
     return variable == null ? unlisted(name) : variable;
   }
 
-  /** Returns what is known of a variable that the shell does not hold. */
+  /** Returns the assumed state of a variable that the script has not set. */
   ShellVariable unlisted(String name) {
     if (name.equals("IFS") || OWN.contains(name)) {
       return ShellVariable.of(name.equals("IFS") ? BLANKS : ShellText.ANY);
@@ -170,12 +173,12 @@ final class RunState {
     state.variables.put(name, state.allexport ? changed.with(ShellVariable.Export.YES) : changed);
   }
 
-  /** Notes that something may have changed a variable. */
+  /** Marks the value of a variable as unknown. */
   void forget(String name) {
     state.variables.put(name, variable(name).forgotten());
   }
 
-  /** Notes that an expression may have changed the variables that it names. */
+  /** Marks all variables named in an expression as unknown. */
   void forgetAll(String expression) {
     for (String word : expression.split("\\W+")) {
       if (Shell.isName(word)) {
@@ -184,7 +187,7 @@ final class RunState {
     }
   }
 
-  /** Returns what a file holds; null where that is not known. */
+  /** Returns the content of a file, or null if it is unknown. */
   Content file(String path) {
     Content written = state.files.get(path);
     if (written != null) {
@@ -194,20 +197,20 @@ final class RunState {
     return mounted == null ? null : Content.of(mounted);
   }
 
-  /** Returns what a file holds as lines, unknown ones where nothing is known. */
+  /** Returns the content of a file, or a placeholder for unknown lines. */
   Content fileOrUnknown(String path) {
     Content content = file(path);
     return content == null ? Content.unknown(position()) : content;
   }
 
-  /** Makes a new place for output inside of the evaluator. */
+  /** Creates an internal pipe and returns its name. */
   String pipe() {
     String name = "|" + ++pipes;
     state.files.put(name, Content.EMPTY);
     return name;
   }
 
-  /** Writes to where output goes. */
+  /** Writes to the current standard output. */
   void write(Content content) {
     if (state.out != null && content.length() > 0) {
       Content before = state.files.getOrDefault(state.out, Content.EMPTY);
@@ -216,7 +219,7 @@ final class RunState {
     }
   }
 
-  /** Returns a path made absolute, without {@code .} and {@code ..}. */
+  /** Returns the absolute path, with {@code .} and {@code ..} resolved. */
   String path(String raw) {
     String joined =
         raw.startsWith("/") || raw.startsWith(ShellText.ANY) ? raw : state.directory + "/" + raw;
@@ -235,12 +238,12 @@ final class RunState {
     return (joined.startsWith("/") ? "/" : "") + String.join("/", segments);
   }
 
-  /** Returns whether a path is known well enough to be one file: its last segment is known. */
+  /** Returns whether a path identifies a single file, meaning that its last segment is known. */
   static boolean isFile(String path) {
     return !path.isEmpty() && ShellText.isKnown(Programs.name(path));
   }
 
-  /** Merges two branches; either may have ended. */
+  /** Merges the states of two branches. A branch that has exited is passed as null. */
   ShellState merged(ShellState one, ShellState other) {
     if (one == null || other == null) {
       return one == null ? other : one;
@@ -258,7 +261,7 @@ final class RunState {
     return mounted == null ? Content.unknown(position()) : Content.of(mounted);
   }
 
-  /** Returns what programs get as their environment. */
+  /** Returns the exported variables. */
   SortedMap<String, ShellText> environment(ShellState state) {
     SortedMap<String, ShellText> environment = new TreeMap<>();
     for (Map.Entry<String, ShellVariable> each : state.variables.entrySet()) {
@@ -282,7 +285,7 @@ final class RunState {
     return Set.copyOf(unset);
   }
 
-  /** Returns what was written. */
+  /** Returns the files that the script has written. */
   SortedMap<String, LocatedText> files(ShellState state) {
     SortedMap<String, LocatedText> files = new TreeMap<>();
     for (Map.Entry<String, Content> each : state.files.entrySet()) {

@@ -5,8 +5,8 @@ import java.util.List;
 import java.util.function.UnaryOperator;
 
 /**
- * Finds what an edit makes of a text with unknown parts, by trying it with different texts in their
- * place: what then comes out the same way is known.
+ * Applies a text edit to partly unknown text by substituting sample values for the unknown parts.
+ * The parts of the result that are the same for all samples count as known.
  */
 final class SampleLines {
   private static final List<String> TEXTS =
@@ -15,9 +15,9 @@ final class SampleLines {
   private SampleLines() {}
 
   /**
-   * Returns what an edit makes of a text; null where it leaves every such text as it is.
+   * Returns the edited text, or null if the edit changes none of the samples.
    *
-   * @param sought what the edit looks for: an unknown part may contain any part of it
+   * @param sought the text that the edit searches for; its substrings are added to the samples
    */
   static String edited(String line, String sought, UnaryOperator<String> edit) {
     List<String> texts = new ArrayList<>(TEXTS);

@@ -4,19 +4,18 @@ import java.util.Map;
 import java.util.function.Predicate;
 
 /**
- * What surrounds a script in one pod.
+ * The environment in which a script runs in one pod.
  *
- * @param podName the pod's name, which is its host name and the variable {@code HOSTNAME}; with an
- *     unknown part for a pod of a Deployment
- * @param fullHostName what {@code hostname -f} says, {@code <pod>.<service>.<namespace>.svc.…};
- *     unknown where no headless Service names the pod
- * @param environment the container's variables
- * @param mayBeSet tells of a variable that {@code environment} does not have whether the image or
- *     an {@code envFrom} may set it all the same; where it says no, the variable is unset
- * @param files what can be read, by absolute path: mounts, and files of the image where they are
- *     known
- * @param isAbsent tells of a file that {@code files} does not have whether it surely is not there
- *     when the script begins
+ * @param podName the pod name, which is also the host name and {@code HOSTNAME}; partly unknown for
+ * a Deployment
+ * @param fullHostName the output of {@code hostname -f}: {@code <pod>.<service>.<namespace>.svc.…};
+ * unknown without a headless Service
+ * @param environment the container's environment variables
+ * @param mayBeSet tests whether the image or {@code envFrom} may set a variable that is not in
+ * {@code environment}; if false, the variable is unset
+ * @param files the readable files by absolute path: mounted files and known files of the image
+ * @param isAbsent tests whether a file that is not in {@code files} definitely does not exist when
+ * the script starts
  */
 public record ScriptInput(
     ShellText podName,

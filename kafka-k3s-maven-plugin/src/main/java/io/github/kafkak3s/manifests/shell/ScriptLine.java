@@ -2,7 +2,7 @@ package io.github.kafkak3s.manifests.shell;
 
 import io.github.kafkak3s.core.diagnostics.Place;
 
-/** A line of a text; its place is computed on demand. */
+/** A line in a text. Its source location is computed on demand. */
 record ScriptLine(LocatedText source, int line) {
   Place place() {
     return source.placeOfLine(line);

@@ -8,21 +8,21 @@ import java.util.Set;
 import java.util.SortedMap;
 
 /**
- * What a script does in one pod.
+ * The result of simulating a script in one pod.
  *
- * @param end how it ends
- * @param starts the programs that it hands the pod over to: those started by {@code exec}, or that
- *     run for as long as the pod (Kafka's start script, an image's entrypoint); several where a
- *     condition that is not known decides
- * @param environment the exported variables at the end, or when another program takes over; those
- *     of each of {@code starts} are its own
- * @param files what was written by then, by path; a path that begins with an unknown directory is
- *     written as {@link ShellText#toString}
- * @param commands the programs called, in order
- * @param unresolved what was not understood, in order; none where everything was
- * @param mayHaveSetMore whether something ran that may have set any variable, so that those not in
- *     {@code environment} may be set too
- * @param failure where and why it fails, where it does so on every path that is known
+ * @param end how the script ends
+ * @param starts the programs that become the main process: those started with {@code exec}, and
+ * long-running servers such as Kafka's start script; more than one if an unknown condition selects
+ * between them
+ * @param environment the exported variables at the end of the script; each entry of {@code starts}
+ * has its own copy
+ * @param files the files written by the script, by path; an unknown directory is rendered by {@link
+ * ShellText#toString}
+ * @param commands the programs invoked, in order
+ * @param unresolved the unsupported constructs, in order
+ * @param mayHaveSetMore whether unsupported code may have set variables that are not in {@code
+ * environment}
+ * @param failure the location and reason of the failure, if the script fails on every known path
  */
 public record ScriptRun(
     End end,
@@ -43,21 +43,21 @@ public record ScriptRun(
 
   /** How a script ends. */
   public enum End {
-    /** It reaches its end, exits with 0, or hands over to a program. */
+    /** The script finishes, exits with status 0, or starts a main process. */
     DONE,
-    /** It fails on every path that is known. */
+    /** The script fails on every known path. */
     FAILS,
-    /** A bound was reached, or the script cannot be read. */
+    /** A resource limit was exceeded, or the script could not be parsed. */
     UNKNOWN
   }
 
   /**
-   * A program that takes over.
+   * A program that becomes the container's main process.
    *
-   * @param command the call
-   * @param environment the variables that it gets
-   * @param unset the variables that the script has surely unset
-   * @param files what is written when it starts
+   * @param command the invocation
+   * @param environment the program's environment variables
+   * @param unset the variables that the script has definitely unset
+   * @param files the files written before the program starts
    */
   public record Start(
       Command command,
@@ -66,9 +66,9 @@ public record ScriptRun(
       SortedMap<String, LocatedText> files) {}
 
   /**
-   * Something that was not understood, or that fails.
+   * An unsupported construct or a failure in a script.
    *
-   * @param what what it is, in words
+   * @param what a description for messages
    */
   public record Issue(Place place, String what) {}
 
@@ -76,7 +76,7 @@ public record ScriptRun(
     return unresolved.isEmpty();
   }
 
-  /** Returns the program that takes over, where there is exactly one. */
+  /** Returns the main process, if there is exactly one candidate. */
   public Optional<Start> start() {
     return starts.size() == 1 ? Optional.of(starts.get(0)) : Optional.empty();
   }

@@ -4,14 +4,17 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.regex.Matcher;
 
-/** {@code sed} with the commands that templates are filled in by: {@code s} and {@code /…/d}. */
+/**
+ * Simulates the {@code sed} commands that are used to fill in templates: {@code s} and {@code
+ * /…/d}.
+ */
 record Sed(RunState run, Filters filters) {
   /**
-   * One command.
+   * A single sed command.
    *
-   * @param text the replacement; null where the line is deleted
-   * @param global whether it replaces every match in a line
-   * @param isCertain whether it replaces all that matches; else some of it may stay
+   * @param text the replacement, or null if the command deletes the line
+   * @param global whether every match in a line is replaced
+   * @param isCertain whether the pattern is fully known; if not, a match may stay unchanged
    */
   record Edit(Regex regex, String text, boolean global, boolean isCertain) {}
 
@@ -91,7 +94,7 @@ record Sed(RunState run, Filters filters) {
     return out.content().endingLike(input);
   }
 
-  /** Returns the line changed; null where nothing matches. */
+  /** Returns the edited line, or null if the pattern does not match. */
   private String changed(Edit edit, String line) {
     return ShellText.isKnown(line)
         ? substituted(edit, line)

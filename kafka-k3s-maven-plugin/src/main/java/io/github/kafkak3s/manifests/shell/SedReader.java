@@ -5,9 +5,9 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.regex.Pattern;
 
-/** Reads a {@code sed} script of {@code s} and {@code /…/d}. */
+/** Parses a {@code sed} script that consists of {@code s} and {@code /…/d} commands. */
 final class SedReader {
-  /** Escapes of a replacement that shells read in different ways, or that begin another line. */
+  /** Matches replacement escapes that are not portable or that insert a newline. */
   private static final Pattern LETTER_ESCAPE =
       Pattern.compile("(?<!\\\\)(\\\\\\\\)*\\\\[A-Za-z\n]");
 
@@ -20,7 +20,7 @@ final class SedReader {
     this.extended = extended;
   }
 
-  /** Returns the commands; null where one is not followed. */
+  /** Returns the commands, or null if any command is unsupported. */
   List<Edit> edits() {
     List<Edit> edits = new ArrayList<>();
     for (skip(" \t\n;"); at < text.length(); skip(" \t\n;")) {
@@ -41,7 +41,7 @@ final class SedReader {
     }
   }
 
-  /** Reads up to a delimiter and past it; null where it does not come. */
+  /** Reads up to and including a delimiter. Returns null if the delimiter is missing. */
   private String part(char delimiter) {
     StringBuilder part = new StringBuilder();
     while (at < text.length()) {
@@ -52,7 +52,7 @@ final class SedReader {
       part.append(c);
       if (c == '\\' && at < text.length()) {
         char next = text.charAt(at++);
-        // An escaped delimiter stands for itself, unless it means something in an expression.
+        // An escaped delimiter is a literal, but keep the backslash if it is a regex metacharacter.
         if (next == delimiter && ".*[]^$+?(){}|&".indexOf(next) < 0) {
           part.setLength(part.length() - 1);
         }
@@ -90,7 +90,7 @@ final class SedReader {
     if (!isEnd()) {
       return null;
     }
-    // What an unknown part matches is within what any text there matches.
+    // Over-approximate an unknown part of the pattern with ".*".
     Regex regex = Regex.of(body.replace(ShellText.ANY, ".*"), extended);
     return regex == null || !regex.isExact()
         ? null

@@ -9,18 +9,19 @@ import java.util.Optional;
 import java.util.SortedMap;
 
 /**
- * Runs start scripts symbolically, as a pod would run them, executing nothing. Holds the scripts
- * that it has read, so that a script is read once for all pods. Not for use by several threads.
+ * Runs start scripts symbolically, as a pod would run them, without executing anything. Parsed
+ * scripts are cached across pods. Not thread-safe.
  *
- * <p>A condition that is not known makes both branches run, and what differs then is unknown. What
- * is not understood makes only what depends on it unknown, and is listed. Every run is bounded: in
- * steps (100,000), the length of a text (1 MiB) and nesting; past a bound everything is unknown.
+ * <p>If a condition is unknown, both branches run and their differences become unknown. An
+ * unsupported construct is recorded, and only the values that depend on it become unknown. Each run
+ * is limited in steps (100,000), string length (1 MiB) and nesting depth. If a limit is exceeded,
+ * all results are unknown.
  */
 public final class Shell {
-  /** Scripts that were read already: each is run once for every pod. */
+  /** The cache of parsed scripts. Each script runs once per pod. */
   private final Map<String, Script> parses = new HashMap<>();
 
-  /** Returns whether a text can be the name of a variable. */
+  /** Returns whether a text is a valid shell variable name. */
   public static boolean isName(String text) {
     return !text.isEmpty()
         && Cursor.isNameStart(text.charAt(0))
@@ -30,7 +31,7 @@ public final class Shell {
   /**
    * Runs a script.
    *
-   * @param flags the flags of the shell that reads it
+   * @param flags the flags that the shell is started with
    * @param arguments the positional parameters {@code $1}, {@code $2}, …
    */
   public ScriptRun run(

@@ -1,6 +1,6 @@
 package io.github.kafkak3s.manifests.shell;
 
-/** An expansion that ends the shell, as {@code ${X:?}} of an unset variable does. */
+/** Thrown when an expansion terminates the shell, such as {@code ${X:?}} with {@code X} unset. */
 final class ShellExit extends RuntimeException {
   private static final long serialVersionUID = 1;
 

@@ -1,16 +1,18 @@
 package io.github.kafkak3s.manifests.shell;
 
-/** A word after its expansions. */
+/** A shell word after expansion. */
 final class ShellField {
   private final StringBuilder raw = new StringBuilder();
   private boolean isPattern;
 
-  /** Line of the word, and the line breaks that are written in it. */
+  /** The script line on which the word starts. */
   int line;
 
   int breaks;
 
-  /** Whether it stands for any number of words: an unknown text without quotes. */
+  /**
+   * Whether the field may expand to any number of words, because it has an unquoted unknown part.
+   */
   boolean many;
 
   void add(String text, boolean quoted) {
@@ -34,7 +36,7 @@ final class ShellField {
     return raw.isEmpty();
   }
 
-  /** Returns whether it is a pattern, of file names where it is an argument. */
+  /** Returns whether the field contains an unquoted glob pattern. */
   boolean isPattern() {
     return isPattern;
   }

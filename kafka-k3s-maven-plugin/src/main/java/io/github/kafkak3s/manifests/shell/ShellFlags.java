@@ -5,16 +5,17 @@ import java.util.List;
 /**
  * The flags that a shell is started with.
  *
- * @param letters those without an argument, and {@code P} for {@code -o pipefail}
- * @param count how many words they are
+ * @param letters the single-letter flags, with {@code P} for {@code -o pipefail}
+ * @param count the number of command-line words that the flags occupy
  */
 public record ShellFlags(String letters, int count) {
   public static final ShellFlags NONE = new ShellFlags("", 0);
 
   /**
-   * Reads the flags of a call.
+   * Parses the flags of a shell invocation.
    *
-   * @param words what follows the shell's name: {@code -euo}, {@code pipefail}, {@code -c}, …
+   * @param words the words after the shell's name, such as {@code -euo}, {@code pipefail} and
+   * {@code -c}
    */
   public static ShellFlags of(List<String> words) {
     StringBuilder letters = new StringBuilder();
@@ -35,7 +36,7 @@ public record ShellFlags(String letters, int count) {
     return new ShellFlags(letters.toString(), at);
   }
 
-  /** Reads the flags of a script's first line, {@code #!/bin/sh -e}. */
+  /** Parses the flags in a shebang line, such as {@code #!/bin/sh -e}. */
   public static ShellFlags ofFirstLine(String script) {
     int end = script.indexOf('\n');
     String first = end < 0 ? script : script.substring(0, end);
@@ -47,7 +48,10 @@ public record ShellFlags(String letters, int count) {
     return word.length() > 1 && (word.startsWith("-") || word.startsWith("+"));
   }
 
-  /** Returns the letter of an option of {@code set -o}; empty where it changes nothing here. */
+  /**
+   * Returns the flag letter for a {@code set -o} option, or an empty string if the option is
+   * irrelevant here.
+   */
   static String letter(String option) {
     return switch (option) {
       case "errexit" -> "e";
@@ -58,7 +62,7 @@ public record ShellFlags(String letters, int count) {
     };
   }
 
-  /** Returns whether there is {@code -c}: the script is the next word itself. */
+  /** Returns whether {@code -c} is set, so that the next word is the script text. */
   public boolean isCommand() {
     return has('c');
   }

@@ -8,15 +8,15 @@ import java.util.Map;
 import java.util.Set;
 import java.util.function.Function;
 
-/** Everything that a shell holds at one point of a run. Copied where a condition is not known. */
+/** The state of a shell at one point in a run. It is copied when a condition is unknown. */
 final class ShellState {
-  /** A status that is not known. */
+  /** An unknown exit status. */
   static final int UNKNOWN = -1;
 
-  /** A status of which is known that it is not 0. */
+  /** An exit status that is known to be nonzero. */
   static final int FAILED = -2;
 
-  /** A function and the text that it stands in; the body is null where it is unknown. */
+  /** A function body and the script that defines it. The node is null if the body is unknown. */
   record Body(Node node, LocatedText source) {
     static final Body UNKNOWN = new Body(null, null);
   }
@@ -28,7 +28,7 @@ final class ShellState {
   List<String> words;
   boolean wordsUnknown;
 
-  /** Where output goes: a path, a pipe's name, or null for nowhere. */
+  /** The target of standard output: a file path, a pipe name, or null if output is discarded. */
   String out;
 
   Content in = Content.EMPTY;
@@ -39,10 +39,10 @@ final class ShellState {
   boolean pipefail;
   boolean allexport;
 
-  /** Whether every branch that has not failed leads here. */
+  /** Whether every branch that has not failed reaches this point. */
   boolean certain = true;
 
-  /** Whether something may have set any variable. */
+  /** Whether unsupported code may have set arbitrary variables. */
   boolean anyMayBeSet;
 
   ShellState(List<String> words) {
@@ -70,7 +70,7 @@ final class ShellState {
     anyMayBeSet = other.anyMayBeSet;
   }
 
-  /** Sets a flag of the shell by its letter, {@code P} for {@code pipefail}. */
+  /** Sets a shell flag by its letter. {@code P} means {@code pipefail}. */
   void set(char letter, boolean on) {
     switch (letter) {
       case 'e' -> errexit = on;
@@ -78,7 +78,7 @@ final class ShellState {
       case 'a' -> allexport = on;
       case 'P' -> pipefail = on;
       default -> {
-        // -x, -m and their like change nothing that is followed here.
+        // Other flags, such as -x and -m, do not affect the analysis.
       }
     }
   }
@@ -87,7 +87,7 @@ final class ShellState {
     return new ShellState(this);
   }
 
-  /** Forgets all that the variables hold: something ran that may have set any of them. */
+  /** Marks all variables and functions as unknown, after code that may have changed any of them. */
   void forget() {
     variables.replaceAll((name, variable) -> variable.forgotten());
     functions.replaceAll((name, body) -> Body.UNKNOWN);
@@ -95,7 +95,10 @@ final class ShellState {
     wordsUnknown = true;
   }
 
-  /** Makes unknown what differs from an earlier state, and files that differ from earlier ones. */
+  /**
+   * Marks as unknown the variables that differ from {@code before} and the files that differ from
+   * {@code earlier}.
+   */
   void forgetChanges(ShellState before, Map<String, Content> earlier, ScriptLine position) {
     variables.replaceAll((name, variable) ->
         variable.equals(before.variables.get(name)) ? variable : variable.forgotten());
@@ -104,7 +107,7 @@ final class ShellState {
     wordsUnknown |= !words.equals(before.words);
   }
 
-  /** Gives variables back what they were; null stands for those that were not there. */
+  /** Restores saved variables. A null entry removes the variable. */
   void restore(Map<String, ShellVariable> before) {
     before.forEach((name, old) -> {
       if (old == null) {
@@ -115,7 +118,7 @@ final class ShellState {
     });
   }
 
-  /** Gives variables whose value is not known the known one that they have elsewhere. */
+  /** Fills in unknown variable values from the given known values. */
   void learn(Map<String, ShellVariable> known) {
     known.forEach((name, variable) -> {
       ShellVariable mine = variables.get(name);
@@ -130,17 +133,17 @@ final class ShellState {
     });
   }
 
-  /** Returns the status behind {@code !}. */
+  /** Returns the exit status negated by {@code !}. */
   static int inverted(int status) {
     return status == UNKNOWN ? UNKNOWN : status == 0 ? 1 : 0;
   }
 
-  /** Returns whether the status is known not to be 0. */
+  /** Returns whether the exit status is known to be nonzero. */
   boolean hasFailed() {
     return status != 0 && status != UNKNOWN;
   }
 
-  /** Makes this state hold what is true in it and in another one. */
+  /** Merges another branch into this state. Values that differ become unknown. */
   void mergeWith(
       ShellState other,
       Function<String, ShellVariable> unlisted,

@@ -5,15 +5,15 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * A text of which some parts may not be known, as {@code kafka-<unknown>}. An unknown part stands
- * for any text without line breaks, the empty one included; a line that is nothing but an unknown
- * part stands for any number of lines.
+ * A string that may have unknown parts, such as {@code kafka-<unknown>}. An unknown part represents
+ * any text without newlines, including the empty string. A line that consists only of an unknown
+ * part represents any number of lines.
  */
 public final class ShellText {
-  /** Stands for an unknown part; a shell's texts cannot hold this character. */
+  /** The marker for an unknown part. Shell strings cannot contain NUL. */
   static final char GAP = '\0';
 
-  /** The raw form of a text of which nothing is known. */
+  /** The raw form of an entirely unknown text. */
   static final String ANY = "\0";
 
   private static final ShellText UNKNOWN = new ShellText(ANY);
@@ -25,29 +25,29 @@ public final class ShellText {
     this.raw = raw;
   }
 
-  /** Returns a text that is known; NUL characters are left out, as shells do. */
+  /** Creates a fully known text. NUL characters are dropped, as shells do. */
   public static ShellText of(String text) {
     return text.isEmpty()
         ? EMPTY
         : new ShellText(text.indexOf(GAP) < 0 ? text : text.replace(ANY, ""));
   }
 
-  /** Returns a text of which all is known, or nothing where there is none. */
+  /** Creates a fully known text, or an unknown text if the value is absent. */
   public static ShellText of(Optional<String> text) {
     return text.isPresent() ? of(text.get()) : UNKNOWN;
   }
 
-  /** Returns the text of which nothing is known. */
+  /** Returns an entirely unknown text. */
   public static ShellText unknown() {
     return UNKNOWN;
   }
 
-  /** Returns the text of a raw form, in which a NUL character stands for each unknown part. */
+  /** Creates a text from its raw form, in which each NUL character marks an unknown part. */
   public static ShellText ofRaw(String raw) {
     return raw.isEmpty() ? EMPTY : raw.equals(ANY) ? UNKNOWN : new ShellText(squeezed(raw));
   }
 
-  /** Returns this text with another one behind it. */
+  /** Returns the concatenation of this text and another. */
   public ShellText plus(ShellText other) {
     return ofRaw(raw + other.raw);
   }
@@ -61,12 +61,12 @@ public final class ShellText {
     return isKnown() ? Optional.of(raw) : Optional.empty();
   }
 
-  /** Returns the text with something written for each unknown part. */
+  /** Returns the text with each unknown part replaced by the given placeholder. */
   public String shown(String unknownPart) {
     return raw.replace(ANY, unknownPart);
   }
 
-  /** Returns the lines, without their ends; a line break at the very end begins no further line. */
+  /** Returns the lines without terminators. A trailing newline does not start another line. */
   public List<ShellText> lines() {
     return lines(raw).stream().map(ShellText::ofRaw).toList();
   }
@@ -83,7 +83,7 @@ public final class ShellText {
     return lines;
   }
 
-  /** Returns the raw form, in which a NUL character stands for each unknown part. */
+  /** Returns the raw form, in which each NUL character marks an unknown part. */
   public String raw() {
     return raw;
   }
@@ -92,7 +92,7 @@ public final class ShellText {
     return raw.indexOf(GAP) < 0;
   }
 
-  /** Makes one unknown part of several that follow each other. */
+  /** Collapses adjacent unknown parts into one. */
   static String squeezed(String raw) {
     if (!raw.contains("\0\0")) {
       return raw;
@@ -106,7 +106,7 @@ public final class ShellText {
     return squeezed.toString();
   }
 
-  /** Returns what two texts have in common: equal ends around one unknown part. */
+  /** Returns the common prefix and suffix of two texts, with an unknown part between them. */
   static String merged(String one, String other) {
     if (one.equals(other)) {
       return one;
@@ -134,7 +134,7 @@ public final class ShellText {
     return raw.hashCode();
   }
 
-  /** Returns the text with {@code <unknown>} for each part that is not known. */
+  /** Returns the text with {@code <unknown>} for each unknown part. */
   @Override
   public String toString() {
     return shown("<unknown>");

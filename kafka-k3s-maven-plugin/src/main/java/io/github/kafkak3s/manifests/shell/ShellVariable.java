@@ -3,13 +3,13 @@ package io.github.kafkak3s.manifests.shell;
 import java.util.Objects;
 
 /**
- * A variable of the shell.
+ * A shell variable.
  *
- * @param value its raw text; null where it is unset
- * @param maybeUnset whether it may also be unset
+ * @param value the raw text, or null if the variable is unset
+ * @param maybeUnset whether the variable may also be unset
  */
 record ShellVariable(String value, Export export, boolean maybeUnset) {
-  /** Whether programs get it. */
+  /** Whether the variable is exported to child processes. */
   enum Export {
     NO,
     YES,
@@ -19,7 +19,8 @@ record ShellVariable(String value, Export export, boolean maybeUnset) {
   static final ShellVariable UNSET = new ShellVariable(null, Export.NO, false);
   static final ShellVariable MAYBE = new ShellVariable(ShellText.ANY, Export.MAYBE, true);
 
-  // Written out: what the JVM makes for a record at its first call costs a cold one milliseconds.
+  // Written by hand because the generated record methods take milliseconds to bootstrap in a cold
+  // JVM.
   @Override
   public boolean equals(Object other) {
     return other instanceof ShellVariable variable
@@ -45,7 +46,7 @@ record ShellVariable(String value, Export export, boolean maybeUnset) {
     return new ShellVariable(value, newExport, maybeUnset);
   }
 
-  /** Returns the same variable with nothing known of its value. */
+  /** Returns a copy whose value is unknown. */
   ShellVariable forgotten() {
     return new ShellVariable(ShellText.ANY, export, true);
   }

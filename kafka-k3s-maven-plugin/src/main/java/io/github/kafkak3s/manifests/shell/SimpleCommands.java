@@ -7,7 +7,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 
-/** Runs simple commands: assignments, functions, the shell's own commands and programs. */
+/** Runs simple commands: assignments, function calls, builtins and external programs. */
 final class SimpleCommands {
   private final RunState run;
   private final Interpreter interpreter;
@@ -66,7 +66,7 @@ final class SimpleCommands {
     return texts;
   }
 
-  /** Returns whether the number of words is not known. */
+  /** Returns whether the fields expand to an unknown number of words. */
   static boolean isMany(List<ShellField> fields) {
     return fields.stream().anyMatch(field -> field.many || field.isPattern());
   }
@@ -81,7 +81,9 @@ final class SimpleCommands {
     run.state.status = run.substitutionStatus;
   }
 
-  /** Assigns, as a command of its own does or one that declares. */
+  /**
+   * Performs an assignment, either standalone or as part of a declaration such as {@code export}.
+   */
   void assign(Assignment assignment) {
     String name = assignment.name();
     String value = interpreter.expansion.text(assignment.value());

@@ -15,12 +15,12 @@ import java.util.Set;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
-/** Reads simple commands: assignments, words and redirections. */
+/** Parses simple commands: assignments, words and redirections. */
 final class SimpleReader {
-  /** Commands whose words may be assignments. */
+  /** The builtins whose arguments may be assignments. */
   static final Set<String> DECLARING = Set.of("export", "readonly", "local", "declare", "typeset");
 
-  /** The longest first: a shorter one may begin a longer one. */
+  /** The redirection operators, longest first so that a prefix does not match too early. */
   private static final List<String> OPERATORS =
       List.of("&>>", "<<<", "<<-", "&>", ">>", ">|", ">&", "<<", "<>", "<&", ">", "<");
 
@@ -71,7 +71,7 @@ final class SimpleReader {
         line);
   }
 
-  /** Reads {@code name=…}; null, and nothing read, where something else comes. */
+  /** Parses {@code name=…}. Returns null and consumes nothing if no assignment follows. */
   private Assignment assignment() throws SyntaxException {
     int at = in.at;
     int line = in.line;
@@ -108,7 +108,7 @@ final class SimpleReader {
     }
   }
 
-  /** Reads a redirection; null, and nothing but blanks read, where none comes. */
+  /** Parses a redirection. Returns null and consumes only whitespace if none follows. */
   Redirect redirect() throws SyntaxException {
     in.skipBlanks();
     int line = in.line;

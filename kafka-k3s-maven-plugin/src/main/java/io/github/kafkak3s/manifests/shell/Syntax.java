@@ -2,21 +2,21 @@ package io.github.kafkak3s.manifests.shell;
 
 import java.util.List;
 
-/** The syntax tree of a script. Lines are counted from 1 in the script's text. */
+/** The syntax tree of a shell script. Line numbers are 1-based and relative to the script text. */
 final class Syntax {
   private Syntax() {}
 
   /**
    * A whole script.
    *
-   * @param problem what the shell cannot read; null where it can read everything. What stands
-   *     before has run by then
+   * @param problem the syntax error, or null if there is none; the commands before the error still
+   * run
    */
   record Script(Block body, String problem, int problemLine) {}
 
   sealed interface Node {}
 
-  /** Commands one after the other. */
+  /** A sequence of commands. */
   record Block(List<Item> items) implements Node {
     Block {
       items = List.copyOf(items);
@@ -24,30 +24,29 @@ final class Syntax {
   }
 
   /**
-   * One of them.
+   * One command in a sequence.
    *
-   * @param statusIsRead whether the next one looks at {@code $?}
+   * @param statusIsRead whether the next command reads {@code $?}
    */
   record Item(Node node, boolean background, boolean statusIsRead) {}
 
   /**
-   * A condition and what it decides: {@code if}, {@code &&}, {@code ||}, and each pattern of
-   * {@code case}.
+   * A conditional: {@code if}, {@code &&}, {@code ||}, or one pattern of {@code case}.
    *
-   * @param then what runs where it succeeds, else null
-   * @param otherwise what runs where it fails, else null
-   * @param isList whether it is {@code &&} or {@code ||}: then the status is that of the condition
-   *     where nothing else runs
+   * @param then the command to run on success, or null
+   * @param otherwise the command to run on failure, or null
+   * @param isList whether this is {@code &&} or {@code ||}, which keep the condition's status if
+   * nothing else runs
    */
   record Choice(Node condition, Node then, Node otherwise, boolean isList) implements Node {}
 
-  /** A pipeline, or a command after {@code !}. */
+  /** A pipeline, or a command negated with {@code !}. */
   record Pipeline(List<Node> stages, boolean negated) implements Node {}
 
   /**
    * A simple command.
    *
-   * @param declared assignments after {@code export} and its like
+   * @param declared the assignments that follow a builtin such as {@code export}
    */
   record Simple(
       List<Assignment> assignments,
@@ -57,42 +56,44 @@ final class Syntax {
       int line)
       implements Node {}
 
-  /** {@code name=value}. */
+  /** An assignment: {@code name=value}. */
   record Assignment(String name, boolean appends, Word value) {}
 
-  /** A compound command with redirections of its own. */
+  /** A compound command with its own redirections. */
   record Redirected(Node node, List<Redirect> redirects, int line) implements Node {}
 
-  /** {@code ( … )}. */
+  /** A subshell: {@code ( … )}. */
   record Subshell(Block body) implements Node {}
 
   /**
-   * {@code while}, {@code until} or {@code for}.
+   * A {@code while}, {@code until} or {@code for} loop.
    *
-   * @param name the variable of {@code for}, else null
-   * @param words what it stands for; null where the body may not run once for each of them
+   * @param name the loop variable of {@code for}, or null
+   * @param words the words that {@code for} iterates over, or null if the body may not run once per
+   * word
    */
   record Loop(Node condition, String name, List<Word> words, Node body, int line) implements Node {}
 
   record FunctionDefinition(String name, Node body) implements Node {}
 
   /**
-   * {@code [[ … ]]}.
+   * A bash test: {@code [[ … ]]}.
    *
-   * @param words what stands in it; null where it is more than {@code [ ]} can say
+   * @param words the operands, or null if the test uses operators that {@code [ ]} does not have
    */
   record Test(List<Word> words, int line) implements Node {}
 
   /**
    * A redirection.
    *
-   * @param descriptor the number before it; -1 for the default one
-   * @param operator as written: {@code >}, {@code >>}, {@code <}, {@code >&}, {@code <<}, …
-   * @param here the text of a here-document, else null
+   * @param descriptor the file descriptor, or -1 for the default
+   * @param operator the operator, such as {@code >}, {@code >>}, {@code <}, {@code >&} or {@code
+   * <<}
+   * @param here the here-document, or null
    */
   record Redirect(int descriptor, String operator, Word target, Here here, int line) {}
 
-  /** A here-document; its lines are read when the line that asks for it ends. */
+  /** A here-document. Its lines are read after the end of the line that introduces it. */
   static final class Here {
     final String delimiter;
     final boolean quoted;
@@ -107,16 +108,16 @@ final class Syntax {
   }
 
   /**
-   * A word, or a line of a here-document with its line break.
+   * A word, or one line of a here-document including its newline.
    *
-   * @param breaks line breaks written in it
+   * @param breaks the number of literal newlines in the word
    */
   record Word(List<Part> parts, int line, int breaks) {
     static Word quoted(String text, int line) {
       return new Word(List.of(new Literal(text, true)), line, 0);
     }
 
-    /** Returns the text of a word without expansions and quotes; null for any other. */
+    /** Returns the text of a word that has no expansions or quotes, or null for any other word. */
     String bare() {
       return parts.size() == 1 && parts.get(0) instanceof Literal literal && !literal.quoted()
           ? literal.text()
@@ -129,10 +130,10 @@ final class Syntax {
   record Literal(String text, boolean quoted) implements Part {}
 
   /**
-   * {@code ${name…}}.
+   * A parameter expansion: {@code ${name…}}.
    *
-   * @param operator what follows the name: {@code :-}, {@code ##}, …; empty for none
-   * @param operand what follows the operator, else null
+   * @param operator the operator, such as {@code :-} or {@code ##}, or an empty string
+   * @param operand the word after the operator, or null
    */
   record ParameterExpansion(String name, String operator, Word operand, boolean quoted)
       implements Part {
@@ -141,16 +142,16 @@ final class Syntax {
     }
   }
 
-  /** {@code $( … )}. */
+  /** A command substitution: {@code $( … )}. */
   record CommandSubstitution(Block body, boolean quoted) implements Part {}
 
-  /** {@code $(( … ))}. */
+  /** An arithmetic expansion: {@code $(( … ))}. */
   record ArithmeticExpansion(Word expression, boolean quoted) implements Part {}
 
   /**
-   * A part that is not followed.
+   * An unsupported part of a word.
    *
-   * @param isText whether it is one text, and not any number of words
+   * @param isText whether the part expands to exactly one word
    */
   record UnknownPart(String what, boolean isText) implements Part {}
 }

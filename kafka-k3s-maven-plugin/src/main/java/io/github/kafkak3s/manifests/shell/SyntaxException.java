@@ -1,6 +1,6 @@
 package io.github.kafkak3s.manifests.shell;
 
-/** Ends the parser at a text that no shell reads, or that it does not. */
+/** Thrown when the parser meets invalid or unsupported shell syntax. */
 final class SyntaxException extends Exception {
   private static final long serialVersionUID = 1;
 

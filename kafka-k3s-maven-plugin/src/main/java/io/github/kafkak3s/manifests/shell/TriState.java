@@ -1,6 +1,6 @@
 package io.github.kafkak3s.manifests.shell;
 
-/** Yes, no, or not known. */
+/** A boolean that may be unknown. */
 enum TriState {
   YES,
   NO,
@@ -18,7 +18,7 @@ enum TriState {
     };
   }
 
-  /** Returns the exit status of a command that tells so. */
+  /** Converts this value to an exit status. */
   int status() {
     return switch (this) {
       case YES -> 0;
@@ -27,7 +27,7 @@ enum TriState {
     };
   }
 
-  /** Returns whether two texts are equal. */
+  /** Returns whether two raw texts are equal; unknown if either has an unknown part. */
   static TriState equal(String one, String other) {
     return ShellText.isKnown(one) && ShellText.isKnown(other) ? of(one.equals(other)) : UNKNOWN;
   }

@@ -14,17 +14,17 @@ import java.util.List;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
-/** Reads words: quotes, escapes and what begins with a dollar sign. */
+/** Parses shell words, including quotes, escapes and {@code $} expansions. */
 record WordReader(Cursor in) {
   private static final List<String> OPERATORS =
       List.of(":-", ":=", ":?", ":+", "##", "%%", "-", "=", "?", "+", "#", "%", ":");
 
-  /** What bash makes several words of: {@code {a,b}}, {@code {0..2}}. */
+  /** Matches candidates for bash brace expansion, such as {@code {a,b}} and {@code {0..2}}. */
   private static final Pattern BRACES = Pattern.compile("\\{[^{}\\s;]*+}");
 
   private static final Pattern SEVERAL = Pattern.compile(",|\\.\\.");
 
-  /** Escapes that Java has and shells have not. */
+  /** Matches escapes that Java supports but shells do not. */
   private static final Pattern JAVA_ESCAPE = Pattern.compile("\\\\[s\\n\\r]");
 
   /** Collects the parts of one word. */
@@ -61,7 +61,7 @@ record WordReader(Cursor in) {
     }
   }
 
-  /** Reads a word up to a blank, a line's end or an operator. */
+  /** Parses a word up to whitespace, a newline or an operator. */
   Word word() throws SyntaxException {
     int line = in.line;
     Parts parts = new Parts();
@@ -86,7 +86,7 @@ record WordReader(Cursor in) {
     return (in.peek() == '<' || in.peek() == '>') && in.raw(1) == '(';
   }
 
-  /** Reads up to one of these characters at the outer level, and leaves it. */
+  /** Parses up to the first unnested character in {@code ends}, without consuming it. */
   private Word until(String ends, boolean inQuotes) throws SyntaxException {
     int line = in.line;
     Parts parts = new Parts();
@@ -154,7 +154,10 @@ record WordReader(Cursor in) {
     in.leave();
   }
 
-  /** Reads one part inside of double quotes or, without the quote as a special, a here-document. */
+  /**
+   * Parses one part of a double-quoted string or of a here-document. In a here-document, double
+   * quotes are literal.
+   */
   private void quotedPart(Parts parts, boolean inQuotes) throws SyntaxException {
     switch (in.peek()) {
       case '\\' -> {
@@ -168,7 +171,7 @@ record WordReader(Cursor in) {
         }
       }
       case '"' -> {
-        // A quote inside of "${a:-"b"}" ends and begins the quoting; the text is the same.
+        // The inner quotes in "${a:-"b"}" toggle quoting but do not change the text.
         in.take();
         if (!inQuotes) {
           parts.add('"', true);
@@ -217,13 +220,13 @@ record WordReader(Cursor in) {
     }
   }
 
-  /** Returns what {@code $'text'} stands for. */
+  /** Decodes the escapes of {@code $'text'}. */
   private static Part unescaped(String text) {
     String meant = ShellText.ANY;
     try {
       meant = JAVA_ESCAPE.matcher(text).find() ? meant : text.translateEscapes();
     } catch (IllegalArgumentException e) {
-      // It has an escape that Java lacks, such as \x.
+      // The text has an escape that Java does not support, such as \x.
     }
     return ShellText.isKnown(meant) ? new Literal(meant, true) : new UnknownPart("$' '", true);
   }
@@ -241,7 +244,7 @@ record WordReader(Cursor in) {
     return body;
   }
 
-  /** Reads {@code ((…))}. */
+  /** Parses {@code ((…))}. */
   Word arithmetic() throws SyntaxException {
     int line = in.line;
     in.takes("((");
@@ -259,7 +262,7 @@ record WordReader(Cursor in) {
     return parts.word(line);
   }
 
-  /** Reads what stands in {@code ${ }}. */
+  /** Parses the content of {@code ${ }}. */
   private Part braced(boolean quoted) throws SyntaxException {
     char prefix = in.peek();
     int start = in.at;
@@ -283,7 +286,10 @@ record WordReader(Cursor in) {
     return new UnknownPart("${" + name + operator + "…}", quoted && !isList(start));
   }
 
-  /** Returns whether what was read since a place may be a whole list, as {@code ${names[@]}} is. */
+  /**
+   * Returns whether the text since {@code start} may expand to an array, such as {@code
+   * ${names[@]}}.
+   */
   private boolean isList(int start) {
     return in.text.substring(start, in.at).indexOf('@') >= 0;
   }
@@ -329,7 +335,7 @@ record WordReader(Cursor in) {
     parts.add(new CommandSubstitution(block, quoted));
   }
 
-  /** Reads the here-documents that the line before asked for. */
+  /** Reads the here-documents introduced on the previous line. */
   void hereDocuments() throws SyntaxException {
     while (!in.pending.isEmpty()) {
       Here here = in.pending.remove();

@@ -1,10 +1,10 @@
 /**
- * Reads the start scripts of Kafka pods: runs a script once per pod, with that pod's name and
- * environment, and executes nothing. It follows what all shells do alike, but for loops that count,
- * and of bash {@code [[ ]]}, {@code (a b)} and {@code ${a:1}}; the rest is said not to be followed.
+ * Analyzes the start scripts of Kafka pods without executing them. Each script is simulated once
+ * per pod, with that pod's name and environment. The interpreter supports the behaviour common to
+ * all shells except counting loops, plus bash's {@code [[ ]]}, {@code (a b)} and {@code ${a:1}}.
+ * Other constructs are reported as unsupported.
  *
- * <p>Inside of the package a text is a {@code String} in which the character NUL, which no shell
- * can hold, stands for a part that is not known; see
- * {@link io.github.kafkak3s.manifests.shell.ShellText}.
+ * <p>Within this package, a NUL character in a {@code String} marks an unknown part, since shell
+ * strings cannot contain NUL. See {@link io.github.kafkak3s.manifests.shell.ShellText}.
  */
 package io.github.kafkak3s.manifests.shell;

@@ -14,13 +14,17 @@ import java.util.Set;
 import java.util.regex.Pattern;
 
 /**
- * Finds out whether a container with an unknown image runs a Kafka node: by variables and files of
- * a node, or by its name with the ports and the volume of a broker. Exporters, consoles, Connect,
- * registries, ZooKeeper and clients have similar names.
+ * Guesses whether a container with an unknown image runs a Kafka node. The evidence is
+ * broker-specific variables and files, or a Kafka-like name together with a broker port or data
+ * volume. The name alone is not enough, because exporters, consoles, Connect, registries, ZooKeeper
+ * and clients have similar names.
  */
 public record BrokerDetector(
     Workload workload, Container container, Environment environment, ContainerFiles files) {
-  /** What only a node is told, behind {@code KAFKA_} or {@code KAFKA_CFG_}. */
+  /**
+   * Variable names, after {@code KAFKA_} or {@code KAFKA_CFG_}, that only brokers and controllers
+   * use.
+   */
   private static final Set<String> OF_NODE = Set.of("""
       ADVERTISED_LISTENERS BROKER_ID CONTROLLER_LISTENER_NAMES CONTROLLER_QUORUM_BOOTSTRAP_SERVERS \
       CONTROLLER_QUORUM_VOTERS INTER_BROKER_LISTENER_NAME LISTENER_SECURITY_PROTOCOL_MAP LOG_DIRS \
@@ -29,7 +33,7 @@ public record BrokerDetector(
 
   private static final Set<String> NAMES = Set.of("kafka", "kraft", "broker", "brokers");
 
-  /** Words in the names of what stands beside brokers, or speaks their protocol. */
+  /** Words in the names of ecosystem tools, proxies and other messaging systems. */
   private static final Set<String> OTHERS = Set.of("""
       admin akhq bridge cli client cmak connect connector console consumer cruise debezium exporter \
       gateway jmx kafdrop kminion ksql ksqldb lag manager metrics mirror mirrormaker monitor mqtt \
@@ -44,15 +48,15 @@ public record BrokerDetector(
 
   private static final Pattern BITNAMI = Pattern.compile("/bitnami|(/opt)?/bitnami/kafka(/.*)?");
 
-  /** Gone with the pod, or not for data. */
+  /** The volume types that are deleted with the pod or do not hold data. */
   private static final Set<String> PASSING =
       Set.of("", "emptyDir", "configMap", "secret", "projected", "downwardAPI");
 
-  /** Programs that are no node, whatever the container looks like. */
+  /** Programs that rule out a Kafka node, regardless of other evidence. */
   private static final Set<String> OTHER_PROGRAMS =
       Set.of("java", "nc", "nginx", "node", "sleep", "socat", "tail");
 
-  /** Returns whether a container may run a broker, before its command is read. */
+  /** Returns whether a container may run a broker, judging only by its names and image. */
   static boolean isCandidate(Workload workload, Container container) {
     return !container.image().kafka().isKnown()
         && !container.image().text().isEmpty()
@@ -62,8 +66,9 @@ public record BrokerDetector(
   }
 
   /**
-   * Returns the image whose entrypoint a container has. Bitnami's is rebuilt and copied under many
-   * names, and is told by its directories with its variables, unless others' are among them.
+   * Returns the image family whose entrypoint a container uses. Bitnami's image is republished
+   * under many names, so it is recognized by its mount paths and variables, unless the container
+   * also sets variables of other images.
    */
   static KafkaImage contract(Container container, Environment environment) {
     KafkaImage named = container.image().kafka();
@@ -82,7 +87,10 @@ public record BrokerDetector(
         : named;
   }
 
-  /** Returns whether a container has to be followed: without a command only what is here counts. */
+  /**
+   * Returns whether a container's startup needs analysis: it has a command, a Kafka-like name, a
+   * broker port or a persistent volume.
+   */
   static boolean needsLaunch(Workload workload, Container container) {
     return !container.commandLine().isEmpty()
         || isNamed(workload, container)
@@ -96,7 +104,7 @@ public record BrokerDetector(
         || isNamed(workload.object().name());
   }
 
-  /** Returns whether the container runs a node, by all that is known of it. */
+  /** Returns whether the container appears to run a Kafka node, based on all available evidence. */
   boolean isBroker(ProcessLaunch launch) {
     if (isOfOther(launch)) {
       return false;
@@ -119,7 +127,7 @@ public record BrokerDetector(
   public static List<Container.Mount> lastingMounts(Workload workload, Container container) {
     List<Container.Mount> lasting = new ArrayList<>();
     for (Container.Mount mount : container.mounts()) {
-      // A claim template, or a misspelt name: the API server rejects that.
+      // Either a volume claim template, or a misspelt volume name that the API server will reject.
       boolean isClaim = workload.claim(mount.volume()).isPresent()
           || workload.volume(mount.volume()).isEmpty();
       if (!mount.readOnly()
@@ -153,7 +161,10 @@ public record BrokerDetector(
     return programs(launch).stream().anyMatch(OTHER_PROGRAMS::contains) || usesTools(launch);
   }
 
-  /** Returns whether a tool of Kafka's clients is called, or another server of its images. */
+  /**
+   * Returns whether the container runs a Kafka CLI tool, or another server such as Connect or
+   * ZooKeeper.
+   */
   static boolean usesTools(ProcessLaunch launch) {
     for (String program : programs(launch)) {
       boolean isTool = program.startsWith("kafka-")
@@ -184,7 +195,7 @@ public record BrokerDetector(
     return hasWord(name, NAMES);
   }
 
-  /** Returns whether an image is that of another program, such as ZooKeeper or Kafka Connect. */
+  /** Returns whether an image belongs to another program, such as ZooKeeper or Kafka Connect. */
   static boolean isOther(ImageRef image) {
     return isOther(lastSegment(image));
   }

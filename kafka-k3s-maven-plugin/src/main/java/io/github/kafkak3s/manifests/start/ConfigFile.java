@@ -12,14 +12,14 @@ import java.util.Map;
 import java.util.Optional;
 
 /**
- * A file that stands in a container: a key of a ConfigMap or Secret of the bundle, mounted.
+ * A file mounted into a container from a ConfigMap or Secret in the bundle.
  *
- * @param path where it stands in the container
- * @param source what holds it
- * @param key the key of its text
- * @param text its text, lines with places
- * @param mount the mount that brings it
- * @param properties its options, where it is a Kafka properties file
+ * @param path the path in the container
+ * @param source the ConfigMap or Secret
+ * @param key the key in the ConfigMap or Secret
+ * @param text the content, with the source location of each line
+ * @param mount the volume mount that provides the file
+ * @param properties the parsed content, if the file is a Kafka properties file
  */
 public record ConfigFile(
     String path,
@@ -30,16 +30,16 @@ public record ConfigFile(
     Container.Mount mount,
     Optional<Properties> properties) {
 
-  /** Stands in a value for what only the running pod knows. */
+  /** The marker for a part of a value that is only known at run time. */
   public static final String UNKNOWN_PART = "\0";
 
   /**
    * A Kafka properties file.
    *
-   * @param entries its options in order, what stands twice kept twice
+   * @param entries the entries in file order, including duplicates
    */
   public record Properties(List<Entry> entries) {
-    /** Returns the entries by name; of one that stands twice the last. */
+    /** Returns the entries by name. For duplicate names, the last entry wins. */
     public Map<String, Entry> byName() {
       Map<String, Entry> map = new LinkedHashMap<>();
       for (Entry entry : entries) {
@@ -48,7 +48,7 @@ public record ConfigFile(
       return map;
     }
 
-    /** Returns whether there may be options in it that cannot be known. */
+    /** Returns whether the file may contain properties that cannot be determined. */
     public boolean isPartial() {
       for (Entry entry : entries) {
         if (entry.name().contains(UNKNOWN_PART)) {
@@ -69,20 +69,20 @@ public record ConfigFile(
   }
 
   /**
-   * One option in a file.
+   * One entry of a properties file.
    *
-   * @param name the option's name
-   * @param value the value as written, placeholders kept
-   * @param place where its line stands
+   * @param name the property name
+   * @param value the value as written, with placeholders
+   * @param place the location of the entry's line
    */
   public record Entry(String name, String value, Place place) {}
 
-  /** Returns what tells it from other keys of the bundle: one key may be mounted by many pods. */
+  /** Returns an ID of the source key, which is the same in every pod that mounts it. */
   public String identity() {
     return source.kind() + "/" + source.namespace() + "/" + source.name() + "/" + key;
   }
 
-  /** Returns an unchanged copy of it, which stands elsewhere. */
+  /** Returns a copy of this file with a different path and mount. */
   ConfigFile at(String other, Container.Mount otherMount) {
     return new ConfigFile(other, source, key, keyPlace, text, otherMount, properties);
   }

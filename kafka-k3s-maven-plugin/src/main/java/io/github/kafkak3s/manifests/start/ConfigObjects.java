@@ -12,9 +12,11 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 
-/** The ConfigMaps and Secrets of a bundle, each taken apart once. Not thread-safe. */
+/**
+ * Looks up the ConfigMaps and Secrets of a bundle and caches their parsed content. Not thread-safe.
+ */
 public final class ConfigObjects {
-  /** Options that no other program's file has; any of them makes a file one of a Kafka node. */
+  /** Properties that identify a file as the configuration of a Kafka node. */
   private static final Set<String> SIGNS = Set.of("""
       process.roles node.id broker.id controller.quorum.voters controller.quorum.bootstrap.servers \
       controller.listener.names log.dirs inter.broker.listener.name offsets.topic.replication.factor \
@@ -33,13 +35,13 @@ public final class ConfigObjects {
     this.set = set;
   }
 
-  /** Returns a ConfigMap or Secret that pods of a namespace can read. */
+  /** Looks up a ConfigMap or Secret by namespace and name. */
   Optional<K8sObject> find(String kind, String namespace, String name) {
     return found.computeIfAbsent(
         kind + "/" + namespace + "/" + name, key -> set.find(kind, namespace, name));
   }
 
-  /** Returns a key as a text whose lines have places; empty where it is bytes. */
+  /** Returns the value of a key with per-line locations, or empty if it is binary. */
   Optional<LocatedText> text(ConfigKey key) {
     Optional<LocatedText> read = texts.get(key);
     if (read == null) {
@@ -49,7 +51,7 @@ public final class ConfigObjects {
     return read;
   }
 
-  /** Returns the options of a key that is a Kafka properties file. */
+  /** Returns the parsed value of a key, if it is a Kafka properties file. */
   Optional<Properties> properties(ConfigKey key) {
     return properties.computeIfAbsent(key, this::parse);
   }

@@ -16,12 +16,13 @@ import java.util.Map;
 import java.util.Optional;
 
 /**
- * The files that a container finds, as far as the bundle holds them.
+ * The files visible in a container, as far as they can be derived from the bundle.
  *
- * @param configs the keys of ConfigMaps and Secrets, mounted or copied by earlier containers, by
- *     path
- * @param texts what can be read, by path: those and what earlier containers wrote
- * @param unknown the mounts whose files the bundle does not hold
+ * @param configs the files from ConfigMaps and Secrets, mounted or copied by earlier containers, by
+ * path
+ * @param texts the content of all known files by path, including files written by earlier
+ * containers
+ * @param unknown the mounts whose content is not in the bundle
  */
 public record ContainerFiles(
     Map<String, ConfigFile> configs, Map<String, LocatedText> texts, List<Mount> unknown) {
@@ -54,7 +55,7 @@ public record ContainerFiles(
         boolean isOfKeys =
             volume.get().at("configMap") != null || volume.get().at("secret") != null;
         if (isOfKeys && !subPath.get().isEmpty() && files.texts.size() == known) {
-          // The key is not there, or is no text.
+          // The key is missing or its value is not text.
           files.unknown.add(mount);
         }
       }
@@ -73,7 +74,10 @@ public record ContainerFiles(
     return files;
   }
 
-  /** Returns where a file of a volume stands in the container, if the mount shows it. */
+  /**
+   * Maps a path in a volume to its path in the container. Returns empty if the mount's subPath
+   * excludes it.
+   */
   private Optional<String> path(Mount mount, String subPath, String inVolume) {
     String sub = trimmed(subPath);
     if (sub.isEmpty()) {
@@ -87,7 +91,7 @@ public record ContainerFiles(
         : Optional.empty();
   }
 
-  /** Returns the path inside of a mount's volume that a path of the container means. */
+  /** Maps a path in the container to its path in the mounted volume. */
   public static String inVolume(Mount mount, String path) {
     String below = path.equals(mount.path())
         ? ""
@@ -96,12 +100,12 @@ public record ContainerFiles(
     return sub.isEmpty() ? below : below.isEmpty() ? sub : sub + "/" + below;
   }
 
-  /** Returns those of {@link #configs} that are Kafka properties files. */
+  /** Returns the entries of {@link #configs} that are Kafka properties files. */
   public List<ConfigFile> kafkaFiles() {
     return configs.values().stream().filter(ConfigFile::isKafkaProperties).toList();
   }
 
-  /** Returns whether a path may hold something that the bundle does not show. */
+  /** Returns whether a path is under a mount whose content is unknown. */
   public boolean mayHold(String path) {
     for (Mount mount : unknown) {
       if (path.equals(mount.path()) || path.startsWith(mount.path() + "/")) {
@@ -147,7 +151,8 @@ public record ContainerFiles(
       List<YamlNode> items = map.itemsAt("items");
       if (items.isEmpty()) {
         for (Map.Entry<String, ConfigKey> key : keys.entrySet()) {
-          // With a file for each pod, time and memory would grow with the square of the replicas.
+          // Skip other pods' files. With one file per pod, the cost would be quadratic in the
+          // replica count.
           if (!subPath.isEmpty() || !pod.isOfDistantPod(key.getKey())) {
             file(key.getKey(), key.getValue());
           }

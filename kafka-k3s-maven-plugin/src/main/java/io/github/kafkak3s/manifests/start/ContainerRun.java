@@ -7,12 +7,12 @@ import io.github.kafkak3s.manifests.shell.ScriptRun;
 import java.util.List;
 
 /**
- * What a container of a Kafka pod does by scripts.
+ * The scripts and commands that one container of a Kafka pod runs.
  *
- * @param isInit whether it runs before the others and ends
- * @param scripts the scripts that were followed
- * @param runs what each of them does, in the order of {@code scripts}
- * @param commands the programs that are called: by the scripts, or in their place
+ * @param isInit whether the container is an init container
+ * @param scripts the scripts that were analyzed
+ * @param runs the result of each script, in the order of {@code scripts}
+ * @param commands the programs invoked, either by the scripts or directly
  */
 public record ContainerRun(
     Container container,

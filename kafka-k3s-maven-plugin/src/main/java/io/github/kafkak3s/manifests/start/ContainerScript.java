@@ -22,32 +22,36 @@ import java.util.Set;
 import java.util.stream.Stream;
 
 /**
- * A script of a container that does not start Kafka: behind {@code sh -c}, or mounted.
+ * A container script that does not start Kafka. It is either passed to {@code sh -c} or mounted as
+ * a file.
  *
- * @param text the script
- * @param run what it does
+ * @param text the script text
+ * @param run the result of simulating the script
  */
 public record ContainerScript(String text, ScriptRun run) {
-  /** Returns the script behind {@code sh -c} that a container starts with. */
+  /** Returns the {@code sh -c} script in a container's command, if any. */
   public static Optional<ContainerScript> of(Container container) {
     return of(container, container.commandLine());
   }
 
-  /** Returns the script behind {@code sh -c} in a command, that of a probe or hook too. */
+  /** Returns the {@code sh -c} script in a command line, which may belong to a probe or hook. */
   public static Optional<ContainerScript> of(Container container, List<YamlScalar> words) {
     return invocation(words)
         .filter(call -> call.isInline() && call.script() < words.size())
         .map(call -> run(container, words.get(call.script()), call.shell().orElseThrow()));
   }
 
-  /** Returns what a command line of a manifest runs; empty without a word. */
+  /** Parses a command line from a manifest. Returns empty if it has no words. */
   public static Optional<Invocation> invocation(List<YamlScalar> words) {
     return words.isEmpty()
         ? Optional.empty()
         : Optional.of(Invocation.of(words.stream().map(YamlScalar::text).toList()));
   }
 
-  /** Returns the program of a command line behind its wrappers, or the file that its shell runs. */
+  /**
+   * Returns the program of a command line after any wrappers, or the script file if the program is
+   * a shell.
+   */
   public static Optional<YamlScalar> program(List<YamlScalar> words) {
     return invocation(words)
         .filter(call -> !call.isInline() && call.script() < words.size())
@@ -55,8 +59,8 @@ public record ContainerScript(String text, ScriptRun run) {
   }
 
   /**
-   * Returns the commands that hold all of some words: those that containers start with, of hooks,
-   * and in scripts behind {@code sh -c} or mounted.
+   * Returns the commands that contain all the given strings. Searches container commands, postStart
+   * hooks, {@code sh -c} scripts and mounted scripts.
    */
   public static List<Command> calls(ManifestSet set, Workload workload, String... words) {
     List<Command> calls = new ArrayList<>();
@@ -93,12 +97,12 @@ public record ContainerScript(String text, ScriptRun run) {
         .forEach(calls::add);
   }
 
-  /** Returns whether a text contains all of some words. */
+  /** Returns whether a text contains all the given strings. */
   public static boolean holds(String text, String... words) {
     return Stream.of(words).allMatch(text::contains);
   }
 
-  /** Returns a script that a container mounts. */
+  /** Simulates a script file that a container mounts. */
   static ContainerScript ofFile(Container container, YamlScalar file) {
     return run(container, file, ShellFlags.ofFirstLine(file.text()));
   }

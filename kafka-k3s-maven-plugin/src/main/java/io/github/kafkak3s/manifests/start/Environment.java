@@ -7,17 +7,17 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 
-/** The variables of one container in one pod. Immutable. */
+/** The environment variables of one container in one pod. Immutable. */
 public final class Environment {
   private final Map<String, Variable> variables;
   private final boolean complete;
   private final Set<String> unset;
 
   /**
-   * Makes an environment.
+   * Creates an environment.
    *
-   * @param complete whether every source could be read
-   * @param unset the variables that a script has surely unset
+   * @param complete whether every source of variables could be read
+   * @param unset the variables that a script has definitely unset
    */
   Environment(Map<String, Variable> variables, boolean complete, Set<String> unset) {
     this.variables = Collections.unmodifiableMap(new LinkedHashMap<>(variables));
@@ -25,35 +25,35 @@ public final class Environment {
     this.unset = unset;
   }
 
-  /** Returns a variable, if the container surely has it. */
+  /** Returns a variable, if it is definitely set. */
   public Optional<Variable> get(String name) {
     return Optional.ofNullable(variables.get(name));
   }
 
-  /** Returns the text of a variable; empty where it is not set, or unknown. */
+  /** Returns the value of a variable, or empty if it is unset or unknown. */
   public Optional<String> text(String name) {
     Variable variable = variables.get(name);
     return variable == null ? Optional.empty() : variable.value();
   }
 
-  /** Returns whether a variable is surely not set. */
+  /** Returns whether a variable is definitely not set. */
   public boolean lacks(String name) {
     return complete && !variables.containsKey(name);
   }
 
   /**
-   * Returns whether a script takes a variable away, be it one that Kubernetes or the image sets.
+   * Returns whether a script unsets a variable, including variables set by Kubernetes or the image.
    */
   public boolean takesAway(String name) {
     return unset.contains(name) && !variables.containsKey(name);
   }
 
-  /** Returns whether every source could be read. */
+  /** Returns whether every source of variables could be read. */
   public boolean complete() {
     return complete;
   }
 
-  /** Returns this environment with more variables, which win over those of the same name. */
+  /** Returns a copy with additional variables, which override variables of the same name. */
   Environment with(Map<String, Variable> more) {
     if (more.isEmpty()) {
       return this;
@@ -64,10 +64,10 @@ public final class Environment {
   }
 
   /**
-   * Returns this environment as a script leaves it.
+   * Returns a copy with only the variables that remain after a script.
    *
-   * @param names the variables that are left
-   * @param gone those that the script has surely unset
+   * @param names the variables that remain
+   * @param gone the variables that the script has definitely unset
    */
   Environment only(Set<String> names, Set<String> gone) {
     if (names.containsAll(variables.keySet()) && gone.isEmpty()) {
@@ -78,7 +78,7 @@ public final class Environment {
     return new Environment(kept, complete, gone);
   }
 
-  /** Returns this environment, of which more variables may be set. */
+  /** Returns a copy that may also contain unknown variables. */
   Environment incomplete() {
     return new Environment(variables, false, unset);
   }

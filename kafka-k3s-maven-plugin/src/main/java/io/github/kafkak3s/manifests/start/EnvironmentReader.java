@@ -19,8 +19,8 @@ import java.util.Optional;
 import java.util.Set;
 
 /**
- * Resolves a container's environment in one pod: {@code envFrom} first, then {@code env} in order,
- * each entry seeing those before it.
+ * Resolves a container's environment in one pod: {@code envFrom} first, then {@code env} in order.
+ * Each entry can reference earlier variables.
  */
 final class EnvironmentReader {
   private final PodIdentity pod;
@@ -47,7 +47,7 @@ final class EnvironmentReader {
     for (EnvEntry entry : container.env()) {
       entry(entry);
     }
-    // The container runtime sets it, so that the kubelet's $(HOSTNAME) does not know it.
+    // Added last: the container runtime sets HOSTNAME, so the kubelet cannot expand $(HOSTNAME).
     Place place = pod.workload().object().place();
     Optional<String> host = pod.hostName();
     variables.putIfAbsent(

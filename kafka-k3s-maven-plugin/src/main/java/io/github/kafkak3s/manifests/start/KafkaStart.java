@@ -6,17 +6,22 @@ import java.util.Optional;
 /**
  * How a container starts Kafka.
  *
- * @param configPath the properties file that Kafka reads, if it is known
- * @param place where the command stands, or the image where there is none
+ * @param configPath the properties file that Kafka reads, if known
+ * @param place the location of the command, or of the image if there is no command
  */
 public record KafkaStart(By by, Optional<String> configPath, Place place) {
-  /** What starts Kafka. */
+  /** The mechanism that starts Kafka. */
   public enum By {
-    /** The image's own entrypoint, which turns environment and mounts into a properties file. */
+    /**
+     * The image's entrypoint, which builds a properties file from environment variables and mounts.
+     */
     IMAGE,
-    /** {@code kafka-server-start} with a file: the environment gives no option. */
+    /**
+     * A direct call of {@code kafka-server-start}, which does not map environment variables to
+     * properties.
+     */
     COMMAND,
-    /** Something that could not be followed. */
+    /** The startup could not be analyzed. */
     UNKNOWN
   }
 }

@@ -27,7 +27,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.SortedMap;
 
-/** Follows the command of a container, through wrappers and scripts, to the program that stays. */
+/** Traces a container's command through wrappers and scripts to its main process. */
 final class LaunchReader {
   private static final int MAX_DEPTH = 8;
   private static final Set<String> SERVER = Set.of("kafka-server-start", "kafka-server-start.sh");
@@ -39,10 +39,13 @@ final class LaunchReader {
       "/run.sh");
   private static final String BITNAMI_ENTRYPOINT = "/opt/bitnami/scripts/kafka/entrypoint.sh";
 
-  /** What makes another id at each call or reading. */
+  /** Sources of a new random ID on every use. */
   private static final List<String> RANDOM = List.of("uuidgen", "/proc/sys/kernel/random/uuid");
 
-  /** Kafka's own script and main class, and those of the images that end in them. */
+  /**
+   * Strings that indicate a Kafka start: Kafka's start script, its main class and the images' run
+   * scripts.
+   */
   private static final List<String> STARTERS = List.of(
       "kafka-server-start",
       "kafka.Kafka",
@@ -50,12 +53,12 @@ final class LaunchReader {
       "/etc/kafka/docker/run",
       "/opt/bitnami/scripts/kafka/run.sh");
 
-  /** Programs that do their work and end, when they are called by a script that starts Kafka. */
+  /** Short-lived programs that start scripts commonly run before Kafka. */
   private static final Set<String> BRIEF = Set.of("""
       chgrp chmod chown cp kafka-storage kafka-storage.sh ln mkdir mv rm touch \
       """.split(" "));
 
-  /** Programs that write no properties file. */
+  /** Programs that never write a properties file. */
   private static final Set<String> IDLE = Set.of("""
       chgrp chmod chown id kafka-storage kafka-storage.sh ls mkdir rm sleep \
       """.split(" "));
@@ -88,7 +91,7 @@ final class LaunchReader {
     this.environment = environment;
   }
 
-  /** Follows a container's command; the image's own entrypoint where it has none. */
+  /** Traces a container's command, or the image's entrypoint if the container has no command. */
   static ProcessLaunch read(
       Shell shell,
       PodIdentity pod,
@@ -97,7 +100,7 @@ final class LaunchReader {
       Environment environment) {
     LaunchReader reader = new LaunchReader(shell, pod, container, files, environment);
     List<LocatedWord> words = new ArrayList<>();
-    // The scalars by their text: lines of a script in one of them have places.
+    // Keep the YAML scalars by text, to locate the lines of inline scripts.
     Map<String, YamlScalar> scalars = new HashMap<>();
     for (YamlScalar word : container.commandLine()) {
       words.add(
@@ -130,7 +133,10 @@ final class LaunchReader {
         List.copyOf(unresolved));
   }
 
-  /** Runs the commands by which the entrypoint sets variables: {@code KAFKA_NODE_ID_COMMAND}. */
+  /**
+   * Evaluates variables such as {@code KAFKA_NODE_ID_COMMAND}, which the entrypoint runs to set
+   * other variables.
+   */
   private void runVariables() {
     Map<String, Variable> set = new LinkedHashMap<>();
     KafkaImage image = BrokerDetector.contract(container, environment);
@@ -207,7 +213,7 @@ final class LaunchReader {
         : result(Kind.OTHER, first, rest);
   }
 
-  /** Follows {@code kafka.Kafka start --config file} of the image without Java. */
+  /** Handles {@code kafka.Kafka start --config file}, which starts the native Kafka image. */
   private ProcessLaunch nativeServer(LocatedWord first, List<LocatedWord> rest) {
     boolean isServer = !rest.isEmpty() && rest.get(0).displayName().equals("start");
     for (int i = 0; isServer && i < rest.size(); i++) {
@@ -231,7 +237,7 @@ final class LaunchReader {
     return result(Kind.OTHER, first, rest);
   }
 
-  /** Changes the variables as {@code env} does. */
+  /** Applies the variable changes of {@code env}. */
   private void enter(Invocation invocation, List<LocatedWord> line) {
     Set<String> left = new HashSet<>();
     for (Variable variable : environment.all()) {
@@ -298,7 +304,7 @@ final class LaunchReader {
     }
     files.putAll(made);
     written.putAll(made);
-    // What the script has unset, the program that takes over does not get.
+    // The main process does not inherit variables that the script has unset.
     if (start.isPresent()) {
       environment =
           environment.only(start.get().environment().keySet(), start.get().unset());
@@ -344,8 +350,8 @@ final class LaunchReader {
   }
 
   /**
-   * Returns whether a file is surely absent: below an emptyDir that no container has written to.
-   * Init containers run alone; the others may write for each other.
+   * Returns whether a file is definitely absent because it is in an emptyDir that no container has
+   * written to. This holds only for init containers, since regular containers run concurrently.
    */
   private boolean isAbsent(String path) {
     Optional<Container.Mount> mount = container.mountOf(path);
@@ -358,7 +364,10 @@ final class LaunchReader {
         && !containerFiles.mayHold(path);
   }
 
-  /** Returns whether a script that would start Kafka surely comes to its end before. */
+  /**
+   * Returns whether a script contains a command to start Kafka but definitely exits before reaching
+   * it.
+   */
   private static boolean endsBeforeKafka(LocatedText script, ScriptRun run) {
     if (!startsKafkaSomewhere(script.text())) {
       return false;
@@ -370,7 +379,7 @@ final class LaunchReader {
     return isBrief || run.end() == ScriptRun.End.FAILS;
   }
 
-  /** Returns whether a word or a script names what starts Kafka, other than in a comment. */
+  /** Returns whether a word or script mentions a command that starts Kafka, outside comments. */
   static boolean startsKafkaSomewhere(ShellText script) {
     if (namesStarter(script.raw())) {
       for (ShellText line : script.lines()) {
@@ -426,7 +435,7 @@ final class LaunchReader {
     }
   }
 
-  /** Returns whether surely nothing provides a file: neither the image nor a mount or a script. */
+  /** Returns whether a file is definitely not provided by the image, a mount or a script. */
   private boolean isMissing(String path) {
     Optional<Container.Mount> mount = container.mountOf(path);
     boolean mayBeThere = mount.isPresent()
@@ -459,7 +468,7 @@ final class LaunchReader {
     }
   }
 
-  /** Returns the variables that a script set, at the line that says so. */
+  /** Returns the variables that a script has changed, each located at its assignment. */
   private Map<String, Variable> changed(Map<String, ShellText> exported, LocatedText script) {
     Map<String, Variable> changed = new LinkedHashMap<>();
     for (Map.Entry<String, ShellText> each : exported.entrySet()) {

@@ -5,9 +5,9 @@ import io.github.kafkak3s.manifests.shell.ShellText;
 import java.util.Optional;
 
 /**
- * A word of a command line.
+ * A word of a command line, with its source location.
  *
- * @param text the word; parts of it may be unknown
+ * @param text the word, which may have unknown parts
  */
 public record LocatedWord(ShellText text, Place place) {
   public Optional<String> known() {
@@ -19,14 +19,14 @@ public record LocatedWord(ShellText text, Place place) {
     return text.shown("");
   }
 
-  /** Returns what stands from an index on, which lies in a part that is known. */
+  /** Returns the substring from an index, which must be in a known part. */
   LocatedWord from(int index) {
     String rest = text.shown("\0").substring(index);
     return new LocatedWord(
         rest.indexOf('\0') < 0 ? ShellText.of(rest) : ShellText.unknown(), place);
   }
 
-  /** Returns the last segment of the word as a path; empty where it is not known. */
+  /** Returns the base name of the word as a path, or an empty string if it is unknown. */
   String program() {
     String shown = text.shown("\0");
     String last = shown.substring(shown.lastIndexOf('/') + 1);

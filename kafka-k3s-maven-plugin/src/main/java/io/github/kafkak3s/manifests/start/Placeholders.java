@@ -10,8 +10,8 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /**
- * References to variables inside of a text: {@code ${NAME}}, {@code $(NAME)} and <code>{{NAME}}
- * </code>, with or without a config provider before the name.
+ * Finds and expands variable references in text: {@code ${NAME}}, {@code $(NAME)} and
+ * <code>{{NAME}}</code>. The name may have a config provider prefix.
  */
 public final class Placeholders {
   private static final Pattern WITHOUT_BRACES = Pattern.compile("[$]([A-Za-z_]\\w*+)");
@@ -19,15 +19,16 @@ public final class Placeholders {
   private Placeholders() {}
 
   /**
-   * One reference.
+   * A single variable reference.
    *
-   * @param text as written, <code>${env:KAFKA_ID}</code>
-   * @param provider the config provider's name before the colon; empty where there is none
-   * @param name what follows, <code>KAFKA_ID</code>, with all that a shell may have behind it
-   * @param start the index of its first character
+   * @param text the reference as written, such as <code>${env:KAFKA_ID}</code>
+   * @param provider the config provider before the colon, or an empty string
+   * @param name the rest of the reference, such as <code>KAFKA_ID</code>, including any shell
+   * operator
+   * @param start the index of the reference's first character
    */
   public record Reference(String text, String provider, String name, int start) {
-    /** Returns whether the name is a variable's name and nothing more. */
+    /** Returns whether the name is a plain variable name without operators. */
     public boolean isPlain() {
       return Shell.isName(name);
     }
@@ -58,8 +59,8 @@ public final class Placeholders {
   }
 
   /**
-   * Returns the first {@code $NAME} in an option that lists addresses. In other options, such as a
-   * password or a class name, a dollar sign may be meant.
+   * Returns the first {@code $NAME} in a listener or quorum property. In other properties, such as
+   * passwords and class names, a dollar sign may be literal.
    */
   public static Optional<Reference> inAddress(String option, String text) {
     Matcher name = WITHOUT_BRACES.matcher(text);
@@ -68,7 +69,7 @@ public final class Placeholders {
         : Optional.empty();
   }
 
-  /** Returns a text with braces around the name of each {@code $NAME}. */
+  /** Adds braces around the name of each {@code $NAME}. */
   public static ShellText braced(ShellText text) {
     return ShellText.ofRaw(WITHOUT_BRACES.matcher(text.raw()).replaceAll("\\${$1}"));
   }
@@ -85,7 +86,7 @@ public final class Placeholders {
     return c == '{' && next == '{' ? "}}" : "";
   }
 
-  /** A shell's {@code ${VAR:-x}} is none of a provider's: those have a name, colon and path. */
+  /** Distinguishes a config provider reference from a shell expansion such as {@code ${VAR:-x}}. */
   private static boolean isProviderName(String inner, int colon) {
     return Shell.isName(inner.substring(0, colon).replace('-', '_'))
         && colon + 1 < inner.length()
@@ -93,8 +94,8 @@ public final class Placeholders {
   }
 
   /**
-   * Returns the text that its author meant: each reference to a variable that the pod has replaced
-   * by what it holds. Any other reference is an unknown part.
+   * Resolves references as the author intended. References to the pod's variables are replaced by
+   * their values, and any other reference becomes an unknown part.
    */
   public static ShellText meant(ShellText text, Environment environment) {
     String raw = text.raw();
@@ -119,7 +120,7 @@ public final class Placeholders {
     return ShellText.ofRaw(meant.append(raw, at, raw.length()).toString());
   }
 
-  /** Returns the variable that a text is nothing but a reference to. */
+  /** Returns the referenced variable if the text consists of exactly one reference. */
   public static Optional<Variable> variable(String text, Environment environment) {
     List<Reference> references = in(text);
     return references.size() == 1 && references.get(0).text().equals(text.strip())
@@ -128,9 +129,9 @@ public final class Placeholders {
   }
 
   /**
-   * Expands {@code $(NAME)} as the kubelet does in env, command and args: {@code $$} stands for
-   * {@code $}, an unknown name stays as it is (Kubernetes page "Define Dependent Environment
-   * Variables"). What a variable holds that is not known is an unknown part.
+   * Expands {@code $(NAME)} in env, command and args as the kubelet does: {@code $$} becomes {@code
+   * $}, and undefined names are left unchanged. Unknown values become unknown parts. See "Define
+   * Dependent Environment Variables" in the Kubernetes documentation.
    */
   static ShellText expand(String written, Function<String, Optional<Variable>> variables) {
     String text = WrittenText.of(written).raw();

@@ -9,19 +9,20 @@ import java.util.Map;
 import java.util.Optional;
 
 /**
- * What a container's command comes to in one pod.
+ * The result of tracing a container's command in one pod.
  *
- * @param kind what stays running
- * @param program the program that stays, or the one that could not be followed
- * @param environment the variables that it gets
- * @param files what can be read when it starts, by path: mounted or written
- * @param configs the mounted keys of ConfigMaps and Secrets
- * @param written what the scripts wrote, by path
- * @param formats the calls of {@code kafka-storage format} before
- * @param makesIds whether a script makes up an id, by {@code kafka-storage random-uuid} or the like
- * @param scripts the texts of the scripts that were followed
- * @param runs what those scripts do, in the order of {@code scripts}
- * @param unresolved what could not be followed
+ * @param kind the type of the main process
+ * @param program the main program, or the program that could not be analyzed
+ * @param environment the environment of the main process
+ * @param files the mounted and written files that exist when the process starts, by path
+ * @param configs the files mounted from ConfigMaps and Secrets
+ * @param written the files written by the scripts, by path
+ * @param formats the {@code kafka-storage format} commands that run before the process
+ * @param makesIds whether a script generates a random ID, for example with {@code kafka-storage
+ * random-uuid}
+ * @param scripts the scripts that were analyzed
+ * @param runs the result of each script, in the order of {@code scripts}
+ * @param unresolved the constructs that could not be analyzed
  */
 public record ProcessLaunch(
     Kind kind,
@@ -36,27 +37,26 @@ public record ProcessLaunch(
     List<LocatedText> scripts,
     List<ScriptRun> runs,
     List<Unresolved> unresolved) {
-  /** What stays running. */
+  /** The type of a container's main process. */
   public enum Kind {
     /** The image's own entrypoint. */
     ENTRYPOINT,
-    /** {@code kafka-server-start}. */
+    /** The Kafka server, started directly with {@code kafka-server-start}. */
     SERVER,
-    /** A program that is not Kafka's server. */
+    /** A program other than the Kafka server. */
     OTHER,
-    /** Something that could not be followed. */
+    /** The command could not be analyzed. */
     UNKNOWN
   }
 
   /**
-   * A call of {@code kafka-storage format}.
+   * An invocation of {@code kafka-storage format}.
    *
-   * @param program the tool, with the place of the call
-   * @param arguments what follows {@code format}
-   * @param unwritten the files among them that the script writes only afterwards, and that nothing
-   *     mounts
-   * @param container the container that calls it
-   * @param missing the properties file that it is given, where surely nothing provides it
+   * @param program the tool, with the location of the invocation
+   * @param arguments the arguments after {@code format}
+   * @param unwritten the file arguments that are not mounted and that the script writes only later
+   * @param container the container that runs the command
+   * @param missing the properties file argument, if that file definitely does not exist
    */
   public record FormatCall(
       LocatedWord program,
@@ -64,12 +64,12 @@ public record ProcessLaunch(
       List<String> unwritten,
       Container container,
       Optional<String> missing) {
-    /** Returns the path of the properties file that it reads, as far as it is known. */
+    /** Returns the path given with {@code --config}, if known. */
     public Optional<String> config() {
       return value("--config", "-c").flatMap(LocatedWord::known);
     }
 
-    /** Returns what follows one of two names of an option. */
+    /** Returns the value of a command-line option, by its long or short name. */
     public Optional<LocatedWord> value(String longName, String shortName) {
       for (int i = 0; i < arguments.size(); i++) {
         String word = arguments.get(i).displayName();
@@ -86,7 +86,7 @@ public record ProcessLaunch(
     }
   }
 
-  /** Returns the key of a ConfigMap or Secret that a text is an unchanged copy of. */
+  /** Returns the mounted ConfigMap or Secret file that a text is an exact copy of, if any. */
   Optional<ConfigFile> original(LocatedText text) {
     for (ConfigFile file : configs) {
       if (file.text().text().equals(text.text()) && file.text().place().equals(text.place())) {
@@ -96,7 +96,7 @@ public record ProcessLaunch(
     return Optional.empty();
   }
 
-  /** Returns whether everything could be followed. */
+  /** Returns whether the whole command could be analyzed. */
   public boolean isFollowed() {
     return kind != Kind.UNKNOWN && unresolved.isEmpty();
   }

@@ -13,14 +13,14 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * A pod that runs Kafka, followed to the start of Kafka.
+ * A Kafka pod, traced from its init containers to the start of Kafka.
  *
  * @param container the container that runs Kafka
- * @param image whose start-up contract it follows
- * @param files the files that it finds
- * @param launches what the init containers and then the container come to
- * @param main what the container comes to
- * @param unresolved what could not be followed
+ * @param image the image family whose startup conventions the container follows
+ * @param files the files visible in the container
+ * @param launches the traced commands of the init containers, then of the Kafka container
+ * @param main the traced command of the Kafka container
+ * @param unresolved the constructs that could not be analyzed
  */
 public record ResolvedPod(
     PodIdentity pod,
@@ -47,9 +47,9 @@ public record ResolvedPod(
   }
 
   /**
-   * Returns whether a script changes what the image's entrypoint is made of, so that it may do
-   * anything: steps were added to {@code /etc/confluent/docker/ensure} before the image could
-   * format.
+   * Returns whether a script modifies the image's entrypoint scripts, which makes their behaviour
+   * unknown. For example, users added steps to {@code /etc/confluent/docker/ensure} before that
+   * image could format disks.
    */
   public boolean changesEntrypoint() {
     return main.kind() == ProcessLaunch.Kind.ENTRYPOINT
@@ -65,7 +65,7 @@ public record ResolvedPod(
         : configPath();
   }
 
-  /** Returns the path that is given to {@code kafka-server-start}. */
+  /** Returns the properties file argument of {@code kafka-server-start}. */
   private Optional<String> configPath() {
     if (main.kind() != ProcessLaunch.Kind.SERVER) {
       return Optional.empty();
@@ -82,13 +82,16 @@ public record ResolvedPod(
     return Optional.empty();
   }
 
-  /** Returns the text of the file that is read, mounted or written. */
+  /**
+   * Returns the content of the properties file that Kafka reads, whether mounted or written by a
+   * script.
+   */
   public Optional<LocatedText> readText() {
     Optional<String> path = readPath();
     return path.isPresent() ? Optional.ofNullable(main.files().get(path.get())) : Optional.empty();
   }
 
-  /** Returns the file of the bundle that is read, also where a container has copied it. */
+  /** Returns the ConfigMap or Secret file that Kafka reads, even if a container copied it first. */
   public Optional<ConfigFile> readFile() {
     Optional<LocatedText> text = readText();
     if (text.isEmpty()) {
@@ -104,7 +107,10 @@ public record ResolvedPod(
         .map(file -> file.at(readPath().get(), file.mount()));
   }
 
-  /** Returns whether a script names a file, or unknown code may make Kafka's file of it. */
+  /**
+   * Returns whether a script mentions a file, or unanalyzed code may derive Kafka's properties file
+   * from it.
+   */
   public boolean mayBeCopied(ConfigFile file) {
     boolean isUnseen = main.kind() == ProcessLaunch.Kind.SERVER && readFile().isEmpty();
     for (ProcessLaunch launch : launches) {
@@ -124,7 +130,7 @@ public record ResolvedPod(
     return scripts.stream().anyMatch(script -> names(script.text().shown(""), path));
   }
 
-  /** Returns whether a script names a file, or its directory as a whole. */
+  /** Returns whether a script mentions a file or its whole directory. */
   private static boolean names(String script, String path) {
     if (script.contains(path)) {
       return true;

@@ -19,15 +19,15 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 
-/** Follows the containers of a pod, in the order in which they run, to the start of Kafka. */
+/** Traces the containers of a pod, in startup order, up to the start of Kafka. */
 public final class StartReader {
-  /** What init containers do without touching any file's content. */
+  /** Programs in init containers that do not change the content of any file. */
   private static final Set<String> HARMLESS = Set.of("""
       chown chmod chgrp mkdir rm sleep sysctl echo true nc ls nslookup kafka-storage \
       kafka-storage.sh \
       """.split(" "));
 
-  /** Nothing but a broker or controller is told these. */
+  /** Variables that only brokers and controllers use. */
   private static final Set<String> SERVERS_OWN = Set.of(
       "KAFKA_PROCESS_ROLES",
       "KAFKA_ADVERTISED_LISTENERS",
@@ -43,7 +43,10 @@ public final class StartReader {
     this.objects = objects;
   }
 
-  /** Returns the pod for each of its containers that runs a Kafka node; mostly there is one. */
+  /**
+   * Returns one result for each container of the pod that runs a Kafka node; usually there is only
+   * one.
+   */
   public List<ResolvedPod> read(PodIdentity pod) {
     List<Container> candidates = new ArrayList<>();
     for (Container container : pod.workload().containers()) {
@@ -74,7 +77,7 @@ public final class StartReader {
       List<Unresolved> unresolved = new ArrayList<>();
       Launched main = launch(pod, container, volumes, unresolved);
       ProcessLaunch launch = main.launch();
-      // Another one of the same image may be beside it, for the sake of its tools.
+      // A sidecar may use the Kafka image only for its CLI tools.
       boolean isKafka = isKafka(container, launch);
       if (isKafka
           || BrokerDetector.isCandidate(pod.workload(), container)
@@ -98,11 +101,11 @@ public final class StartReader {
   private record Launched(ContainerFiles files, ProcessLaunch launch) {}
 
   /**
-   * What containers before have done to the pod's volumes.
+   * The changes that earlier containers made to the pod's volumes.
    *
-   * @param written the texts that they wrote, by volume and path in it
-   * @param copies those of the texts that are a key of a ConfigMap or Secret, unchanged
-   * @param opaque the volumes that something wrote to which could not be followed
+   * @param written the files they wrote, by volume and path in the volume
+   * @param copies the written files that are exact copies of a ConfigMap or Secret key
+   * @param opaque the volumes that unanalyzed code may have written to
    */
   record Volumes(
       Map<String, Map<String, LocatedText>> written,
@@ -150,7 +153,7 @@ public final class StartReader {
         isToldToServe(container)
             || isImageOfKafka(container.image()) && !BrokerDetector.usesTools(launch)
             || mentionsKafka(launch) && !BrokerDetector.isOther(container.image());
-      // A program of another sort that the image holds, as where Python starts Kafka.
+      // Another program in the image may start Kafka, such as a Python launcher.
       case OTHER ->
         launch.scripts().isEmpty() && isImageOfKafka(container.image()) && isToldToServe(container);
     };
@@ -172,7 +175,10 @@ public final class StartReader {
         || image.repository().endsWith("/kafka");
   }
 
-  /** Returns whether variables make an image of any name a Kafka node. */
+  /**
+   * Returns whether a container sets variables that identify it as a Kafka node, regardless of its
+   * image.
+   */
   private static boolean isToldToServe(Container container) {
     for (YamlNode variable : container.node().itemsAt("env")) {
       if (SERVERS_OWN.contains(variable.textAt("name"))) {
@@ -182,7 +188,7 @@ public final class StartReader {
     return false;
   }
 
-  /** Returns whether the command may start Kafka, before it is followed. */
+  /** A cheap check of whether a container may start Kafka, made before its command is analyzed. */
   private static boolean mayRunKafka(Container container) {
     return isNamedKafka(container)
         || container.commandLine().stream()

@@ -7,12 +7,15 @@ import java.util.Optional;
 import java.util.Set;
 
 /**
- * The namespace of pods whose bundle names none, and is applied with {@code kubectl -n}: whichever
- * it is, they are all in it, and what they say of themselves agrees. So the host
- * {@code kafka-0.kafka.<unknown>.svc.cluster.local} is as good as known. Not thread-safe.
+ * Infers the namespace for manifests that specify none and are applied with {@code kubectl -n}. All
+ * pods then share one namespace, so a host such as {@code
+ * kafka-0.kafka.<unknown>.svc.cluster.local} can be treated as known. Not thread-safe.
  */
 public final class UnsetNamespace {
-  /** Stands for the namespace where no host of the bundle names one; a real one has no capitals. */
+  /**
+   * The placeholder used if no host name contains a namespace. Real namespaces are never upper
+   * case.
+   */
   private static final String ANY = "NAMESPACE";
 
   private static final String DOMAIN = ".svc";
@@ -22,25 +25,30 @@ public final class UnsetNamespace {
   private String name;
 
   /**
-   * Begins without looking.
+   * Creates an instance that scans the files lazily.
    *
-   * @param texts the files of the bundle
+   * @param texts the content of the bundle's files
    */
   public UnsetNamespace(Collection<String> texts) {
     this.texts = texts;
   }
 
-  /** Returns the only namespace that the hosts written in the bundle name; empty without one. */
+  /**
+   * Returns the namespace used in the bundle's host names, or empty unless there is exactly one.
+   */
   public Optional<String> written() {
     return Optional.of(name()).filter(found -> !found.isEmpty() && !found.equals(ANY));
   }
 
-  /** Returns the namespace that {@link #named} writes; that of kubectl where it leaves them. */
+  /**
+   * Returns the namespace that {@link #named} substitutes, or {@code default} if it substitutes
+   * none.
+   */
   public String assumed() {
     return name().isEmpty() ? "default" : name();
   }
 
-  /** Returns a text in which the namespaces of pods' hosts are known; itself without any. */
+  /** Substitutes the namespace for the unknown namespace part of each pod host name in a text. */
   public ShellText named(ShellText text) {
     String raw = text.raw();
     int at = raw.indexOf(BEFORE_DOMAIN);
@@ -59,8 +67,7 @@ public final class UnsetNamespace {
   }
 
   /**
-   * Returns the namespace that the hosts written in the bundle name; empty where they name several,
-   * of which none is known to be that of the pods.
+   * Returns the namespace used in the bundle's host names, or an empty string if they use several.
    */
   private String name() {
     if (name == null) {
@@ -81,7 +88,10 @@ public final class UnsetNamespace {
     return name;
   }
 
-  /** Behind one label alone, the unknown part may be a Service and its namespace. */
+  /**
+   * Requires two labels before the unknown part. After only one, that part could be both Service
+   * and namespace.
+   */
   private static boolean isPodAndService(String raw, int end) {
     int points = 0;
     int at = end - 1;

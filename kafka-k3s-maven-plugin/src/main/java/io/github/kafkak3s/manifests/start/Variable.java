@@ -5,38 +5,38 @@ import io.github.kafkak3s.manifests.shell.ShellText;
 import java.util.Optional;
 
 /**
- * A variable of a container's environment.
+ * An environment variable of a container.
  *
- * @param text what it holds in this pod, references expanded, as far as the bundle tells
- * @param raw the text as written, references not expanded; empty where it comes from elsewhere
- * @param place where its entry stands: the item of {@code env}, the key of the ConfigMap, the line
- *     of the script
- * @param source where it comes from
+ * @param text the value in this pod with references expanded, as far as it is known
+ * @param raw the value as written, without expansion; an empty string if it comes from an unknown
+ * source
+ * @param place the location of the definition: the {@code env} entry, ConfigMap key or script line
+ * @param source the origin of the variable
  */
 public record Variable(
     String name, ShellText text, String raw, Place place, Place valuePlace, Source source) {
-  /** Where a variable comes from. */
+  /** The origin of an environment variable. */
   public enum Source {
-    /** Written as {@code value}. */
+    /** A literal {@code value} in the manifest. */
     LITERAL,
-    /** The pod's own field ({@code fieldRef}, {@code resourceFieldRef}). */
+    /** A downward API field ({@code fieldRef} or {@code resourceFieldRef}). */
     FIELD,
     /** A key of a ConfigMap. */
     CONFIG_MAP,
     /** A key of a Secret; its value is never shown. */
     SECRET,
-    /** Kubernetes or the image: {@code HOSTNAME}. */
+    /** Set by Kubernetes or the image, such as {@code HOSTNAME}. */
     POD,
     /** Set by the command line or a start script. */
     SCRIPT
   }
 
-  /** Returns what it holds in this pod; empty where only the running pod knows all of it. */
+  /** Returns the value in this pod, or empty if part of it is only known at run time. */
   public Optional<String> value() {
     return text.known();
   }
 
-  /** Returns whether the value is a secret, which no message may show. */
+  /** Returns whether the value comes from a Secret and so must not appear in messages. */
   public boolean isSecret() {
     return source == Source.SECRET;
   }

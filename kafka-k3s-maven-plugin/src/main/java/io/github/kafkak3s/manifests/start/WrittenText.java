@@ -5,14 +5,14 @@ import java.util.Optional;
 import java.util.regex.Pattern;
 
 /**
- * Texts of manifests, as far as they can be read. What SOPS has encrypted, or what another tool
- * puts in before the pod starts, is an unknown part.
+ * Converts manifest text to {@link ShellText}. Values encrypted by SOPS, or injected by another
+ * tool before the pod starts, become unknown parts.
  */
 public final class WrittenText {
   /**
-   * {@code ENC[AES256_GCM,…]} of SOPS, {@code <path:…>} of Argo CD's Vault plugin, {@code ref+…://}
-   * of vals, {@code op://} of 1Password, and {@code vault:} of Bank-Vaults, which is the whole
-   * value.
+   * Matches secret placeholders: {@code ENC[AES256_GCM,…]} (SOPS), {@code <path:…>} (Argo CD Vault
+   * Plugin), {@code ref+…://} (vals), {@code op://} (1Password), and a whole value starting with
+   * {@code vault:} (Bank-Vaults).
    */
   private static final Pattern UNREADABLE = Pattern.compile("ENC\\[[A-Z0-9_]{1,20},[^\\]\n]*+\\]"
       + "|<path:[^>\n]*+>"
@@ -21,7 +21,7 @@ public final class WrittenText {
 
   private WrittenText() {}
 
-  /** Returns a text with an unknown part for each that cannot be read. */
+  /** Returns the text with each encrypted or injected part marked as unknown. */
   public static ShellText of(String text) {
     ShellText written = ShellText.of(text);
     return isReadable(text)
@@ -34,12 +34,12 @@ public final class WrittenText {
     return text.map(WrittenText::of).orElse(ShellText.unknown());
   }
 
-  /** Returns whether nothing of a text can be read. */
+  /** Returns whether the entire text is encrypted or injected. */
   static boolean isUnknown(String text) {
     return of(text.strip()).equals(ShellText.unknown());
   }
 
-  /** Returns whether no part of a text is encrypted or put in by another tool. */
+  /** Returns whether a text has no encrypted or injected parts. */
   public static boolean isReadable(String text) {
     boolean mayHold = text.contains("ENC[")
         || text.contains("<path:")

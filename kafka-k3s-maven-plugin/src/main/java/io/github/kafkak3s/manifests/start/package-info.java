@@ -1,4 +1,5 @@
 /**
- * How the containers of a pod come to start Kafka: their environment, files, commands and scripts.
+ * Analyzes how the containers of a pod start Kafka, from their environment, files, commands and
+ * scripts.
  */
 package io.github.kafkak3s.manifests.start;
