@@ -11,9 +11,14 @@ import java.util.TreeMap;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
-/** Reads the quorum of committed files, line by line as a bundle writes them. */
+/**
+ * Reads the KRaft quorum from the committed manifests by matching the lines that the generator
+ * writes.
+ */
 final class CommittedQuorum {
-  /** A pod's file in a ConfigMap, or one of its options. */
+  /**
+   * Matches the key of a pod's properties file in a ConfigMap, or a quorum property in that file.
+   */
   private static final Pattern CONFIG = Pattern.compile("(?m)^ {2}(\\S+)\\.properties: \\|$"
       + "|^ {4}controller\\.quorum\\.(voters|bootstrap\\.servers)=(\\S+)$");
 
@@ -30,9 +35,9 @@ final class CommittedQuorum {
   private CommittedQuorum() {}
 
   /**
-   * Reads it.
+   * Reads the quorum from the text of a cluster's ConfigMaps and StatefulSets.
    *
-   * @param isRenewed whether what restarts no pod becomes as it is in new bundles
+   * @param isRenewed whether to adopt the current defaults that do not restart pods
    */
   static FormedQuorum read(
       Collection<String> configMaps, Collection<String> statefulSets, boolean isRenewed) {

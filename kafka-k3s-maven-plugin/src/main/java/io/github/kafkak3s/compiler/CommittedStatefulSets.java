@@ -22,13 +22,13 @@ import java.util.Set;
 import java.util.TreeMap;
 
 /**
- * The committed StatefulSets of one cluster whose pools are still in kafka.yaml: which defaults
- * they have, and whether their pods restart.
+ * The committed StatefulSets of one cluster, limited to the pools that are still in kafka.yaml.
+ * Used to find the bundle's defaults and to predict pod restarts.
  *
- * @param texts text by file name, without the header
- * @param provisionJob text of the Job that provisions the cluster; empty without one
+ * @param texts the StatefulSet manifests by file name, without the generated-file header
+ * @param provisionJob the manifest of the provisioning Job; empty if the cluster has no such Job
  * @param hasFirstPolicy see {@link Defaults#hasFirstPolicy}
- * @param quorum the quorum that their pods have
+ * @param quorum the KRaft quorum that the pods are configured with
  * @param accepted the breaking changes that users have accepted
  */
 record CommittedStatefulSets(
@@ -45,8 +45,8 @@ record CommittedStatefulSets(
       Comparator.comparing(Defaults::level).thenComparing(Defaults::formed);
 
   /**
-   * Finds those of a cluster. One whose environment has another name now, or that becomes an
-   * environment, is committed in a former directory until it is compiled for the first time.
+   * Finds the committed StatefulSets of a cluster. If the cluster's environment was renamed or
+   * newly introduced, they stay in the previous directory until the next compile.
    *
    * @param directories the directories of all bundles that kafka.yaml compiles to
    */
@@ -88,7 +88,7 @@ record CommittedStatefulSets(
     String namespace = file.metadata().effectiveNamespace();
     boolean isOther = quorum.hasGrown()
         && texts.values().stream().noneMatch(text -> namespaceOf(text).equals(namespace));
-    // In another namespace a new cluster forms.
+    // Moving to another namespace creates a new cluster with a new quorum.
     return new CommittedStatefulSets(
         texts,
         job,
@@ -100,14 +100,14 @@ record CommittedStatefulSets(
         committed.accepted(file.directory(), directory));
   }
 
-  /** Returns a generated text as it is compiled. */
+  /** Strips the generated-file header. */
   private static String body(String text) {
     return text.substring(Math.min(HEADER.length(), text.length()));
   }
 
   /**
-   * Returns the defaults that a bundle of this cluster keeps: the oldest of its StatefulSets, which
-   * only a merge makes differ.
+   * Returns the defaults that this cluster's bundle keeps. If its StatefulSets differ, which only
+   * happens after a merge, the oldest defaults are used.
    */
   Optional<Defaults> defaults() {
     return texts.values().stream()
@@ -123,7 +123,9 @@ record CommittedStatefulSets(
         .anyMatch(file -> !file.getValue().equals(texts.get(file.getKey())));
   }
 
-  /** Returns whether the compiled files would restart every pod; false where that is unknown. */
+  /**
+   * Returns whether the compiled files would restart every pod; false if this cannot be determined.
+   */
   boolean allRestart(Map<String, String> compiled) {
     for (Map.Entry<String, String> set : texts.entrySet()) {
       String now = compiled.get(set.getKey());
@@ -135,7 +137,9 @@ record CommittedStatefulSets(
     return true;
   }
 
-  /** Returns whether the committed Job provisions the cluster as compiled files would. */
+  /**
+   * Returns whether the compiled files contain a provisioning Job identical to the committed Job.
+   */
   boolean hasProvisionJob(Map<String, String> compiled) {
     return compiled.entrySet().stream()
         .filter(file -> file.getKey().endsWith(PROVISION_JOB))

@@ -10,17 +10,18 @@ import java.util.Map;
 /**
  * The result of compiling a kafka.yaml.
  *
- * @param text the text of the file
- * @param bundles one for each environment in the order of the file, or the one of a file without
- *     environments
- * @param files what each bundle was compiled from, by its directory
- * @param environments the names of the environments; empty for a file without
- * @param images the text of images.txt: every image of all bundles, fully qualified, sorted, one a
- *     line
- * @param copies where the extra manifests of the bundles come from: the name of the file in the
- *     project by directory and file name of the bundle, {@code kafka/console.yaml}
- * @param notes lines for the user that are no findings
- * @param overlaps by directories of environments why they cannot be on the same Kubernetes cluster
+ * @param text the content of kafka.yaml
+ * @param bundles one bundle per environment, in file order; a single bundle if there are no
+ * environments
+ * @param files the cluster definition of each bundle, by bundle directory
+ * @param environments the environment names; empty if the file declares none
+ * @param images the content of images.txt: the fully qualified images of all bundles, sorted, one
+ * per line
+ * @param copies the source file of each extra manifest, by its path in the output directory, such
+ * as {@code kafka/console.yaml}
+ * @param notes informational messages that are not findings
+ * @param overlaps the reason why environments cannot share a Kubernetes cluster, by their
+ * directories
  */
 public record Compilation(
     String text,
@@ -31,7 +32,6 @@ public record Compilation(
     Map<String, String> copies,
     List<String> notes,
     Map<List<String>, String> overlaps) {
-  /** Keeps unmodifiable copies. */
   public Compilation {
     bundles = List.copyOf(bundles);
     files = Collections.unmodifiableMap(new LinkedHashMap<>(files));
@@ -41,7 +41,10 @@ public record Compilation(
     overlaps = Collections.unmodifiableMap(new LinkedHashMap<>(overlaps));
   }
 
-  /** Returns the same with the bundle of one environment alone; images stay those of all. */
+  /**
+   * Returns a copy that contains only the given environment's bundle. The image list still covers
+   * all environments.
+   */
   public Compilation only(String environment) {
     return new Compilation(
         text,

@@ -20,8 +20,8 @@ import java.util.TreeMap;
 import java.util.TreeSet;
 
 /**
- * Puts the clusters of one kafka.yaml together: a finding that several have is reported once, and
- * what they cannot share on one Kubernetes cluster is noted.
+ * Combines the compiled clusters of one kafka.yaml. Deduplicates their findings and records the
+ * resources that would conflict on the same Kubernetes cluster.
  */
 final class Environments {
   private final List<KafkaFile> clusters;
@@ -36,10 +36,10 @@ final class Environments {
   private final SharedNamespaces namespaces = new SharedNamespaces();
 
   /**
-   * Begins with none.
+   * Creates an empty result.
    *
-   * @param file how the user knows kafka.yaml
-   * @param clusters all that it declares
+   * @param file the display name of kafka.yaml
+   * @param clusters all clusters that the file declares
    */
   Environments(String file, List<KafkaFile> clusters) {
     this.clusters = clusters;
@@ -83,10 +83,10 @@ final class Environments {
   }
 
   /**
-   * Returns all that was added.
+   * Combines the added clusters into one compilation.
    *
-   * @param text the text of kafka.yaml
-   * @param findings gets what is wrong with any of the clusters, or with them together
+   * @param text the content of kafka.yaml
+   * @param findings receives the findings of each cluster and conflicts between clusters
    */
   Compilation join(String text, Findings findings) {
     rejectSharedDigests(findings);
@@ -103,7 +103,10 @@ final class Environments {
         overlaps.lines());
   }
 
-  /** Environments with several versions of Kafka and one digest would all run the same one. */
+  /**
+   * Rejects an image digest shared by different Kafka versions: all environments would run the same
+   * version.
+   */
   private void rejectSharedDigests(Findings findings) {
     Map<String, ImageRef> pinned = new HashMap<>();
     for (String image : images) {
@@ -128,7 +131,10 @@ final class Environments {
     }
   }
 
-  /** Adds the environments to a finding in the base that only some of them have. */
+  /**
+   * Adds the environment names to a finding in the shared base if it affects only some
+   * environments.
+   */
   private Finding in(List<String> some, Finding finding) {
     boolean isNamed =
         advice.isShared(finding) && some.size() < advice.environments().size();

@@ -44,28 +44,31 @@ final class ExtraManifests {
   private final Map<Path, Optional<Manifest>> read = new HashMap<>();
 
   /**
-   * What a pattern has found.
+   * The manifests that matched a cluster's patterns.
    *
-   * @param texts text by file name
-   * @param names how the user knows each file, by file name
-   * @param trees every document
+   * @param texts the file contents by file name
+   * @param names the project-relative path of each file, by file name
+   * @param trees all parsed YAML documents
    */
   record Selection(Map<String, String> texts, Map<String, String> names, List<Object> trees) {}
 
   private record Manifest(String name, String text, List<YamlNode> documents) {}
 
   /**
-   * Creates a finder.
+   * Creates a reader for one project.
    *
-   * @param base the project's directory; places are named relative to it
-   * @param directory where patterns start
+   * @param base the project directory; source locations are relative to it
+   * @param directory the directory that patterns are resolved against
    */
   ExtraManifests(Path base, Path directory) {
     this.base = base;
     this.directory = directory;
   }
 
-  /** Returns what the patterns of a cluster add to its objects; it gets the findings. */
+  /**
+   * Returns the manifests that match a cluster's patterns. Problems are added to the rendering's
+   * findings.
+   */
   Selection select(Rendering rendering) {
     List<Located<String>> patterns = rendering.file().spec().value(KafkaSpec.EXTRA_MANIFESTS);
     Selection selection = new Selection(new TreeMap<>(), new TreeMap<>(), new ArrayList<>());
@@ -283,7 +286,8 @@ final class ExtraManifests {
   }
 
   /**
-   * Returns the objects of a document: itself, or the items of a list, which Kustomize takes apart.
+   * Returns the document itself or, for a {@code List} kind, its items, which Kustomize treats as
+   * separate objects.
    */
   private static List<Map<?, ?>> objectsOf(Map<?, ?> tree) {
     if (!(tree.get("items") instanceof List<?> items)
@@ -299,9 +303,7 @@ final class ExtraManifests {
     return objects;
   }
 
-  /**
-   * Returns what makes an object one and the same to Kustomize: group, kind, namespace and name.
-   */
+  /** Returns the key by which Kustomize identifies an object: group, kind, namespace and name. */
   private static String identity(Map<?, ?> tree) {
     String apiVersion = String.valueOf(tree.get("apiVersion"));
     int slash = apiVersion.indexOf('/');
@@ -309,7 +311,7 @@ final class ExtraManifests {
     return group + tree.get("kind") + " " + qualifiedName(tree);
   }
 
-  /** Returns the name of an object, after its namespace where it has one: {@code kafka/orders}. */
+  /** Returns an object's name, prefixed with its namespace if it has one: {@code kafka/orders}. */
   static String qualifiedName(Object tree) {
     Object namespace = YamlTrees.at(tree, "metadata", "namespace");
     return (namespace == null ? "" : namespace + "/") + YamlTrees.at(tree, "metadata", "name");

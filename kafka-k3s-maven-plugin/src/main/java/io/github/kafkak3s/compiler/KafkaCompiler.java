@@ -14,15 +14,14 @@ import java.util.Objects;
 import java.util.Optional;
 
 /**
- * Compiles a kafka.yaml. Writes nothing; the same input gives the same bytes everywhere.
- *
+ * Compiles a kafka.yaml in memory. The same input produces the same bytes on every platform.
  * <pre>
  * kafka.yaml
- *   │ KafkaFileReader   which clusters does it declare? One for each environment
- *   │ KeptDefaults      which defaults does the committed bundle of a cluster keep?
- *   │ Rendering         what does the cluster compile to with these? Resolved, rendered, as text
- *   │ ExtraManifests    which files does the user add?
- *   │ Environments      what do the clusters amount to together? Findings, notes, images
+ *   │ KafkaFileReader   parses one cluster per environment
+ *   │ KeptDefaults      selects the defaults of each cluster's committed bundle
+ *   │ Rendering         resolves the cluster and renders its manifests
+ *   │ ExtraManifests    adds the user's own manifests
+ *   │ Environments      combines the findings, notes and images of all clusters
  *   ▼
  * deploy/&lt;cluster&gt;/
  * </pre>
@@ -41,14 +40,14 @@ public final class KafkaCompiler {
   }
 
   /**
-   * Compiles a file with all its environments; many of them on several threads, still in the order
-   * of the file.
+   * Compiles a file with all its environments. Many environments are compiled in parallel; the
+   * results keep file order.
    *
-   * @param base the project's directory; places are named relative to it
-   * @param file the file, absolute
-   * @param committed what is committed, which keeps its {@link Defaults}
-   * @param findings gets what is wrong
-   * @return the bundles, or nothing with at least one error among the findings
+   * @param base the project directory; source locations are relative to it
+   * @param file the absolute path of kafka.yaml
+   * @param committed the committed bundles, whose {@link Defaults} are kept
+   * @param findings receives errors and warnings
+   * @return the compilation, or empty if an error was reported
    */
   public static Optional<Compilation> compile(
       Path base, Path file, Optional<CommittedBundles> committed, Findings findings) {
@@ -57,14 +56,14 @@ public final class KafkaCompiler {
   }
 
   /**
-   * Compiles a text as if it stood in a file.
+   * Compiles the given text as if it were the content of {@code file}.
    *
-   * @param base the project's directory; places are named relative to it
-   * @param file the file, absolute
-   * @param text what to compile
-   * @param committed what is committed, which keeps its {@link Defaults}
-   * @param findings gets what is wrong
-   * @return the bundles, or nothing with at least one error among the findings
+   * @param base the project directory; source locations are relative to it
+   * @param file the absolute path of kafka.yaml
+   * @param text the YAML to compile
+   * @param committed the committed bundles, whose {@link Defaults} are kept
+   * @param findings receives errors and warnings
+   * @return the compilation, or empty if an error was reported
    */
   public static Optional<Compilation> compile(
       Path base, Path file, String text, Optional<CommittedBundles> committed, Findings findings) {
@@ -88,7 +87,7 @@ public final class KafkaCompiler {
   }
 
   private static String nameOf(Path base, Path file) {
-    // Another drive of Windows cannot be reached from the base.
+    // On Windows, a file on another drive has no relative path.
     boolean reachable = Objects.equals(base.getRoot(), file.getRoot());
     String name = (reachable ? base.relativize(file) : file).toString();
     return name.replace(file.getFileSystem().getSeparator(), "/");

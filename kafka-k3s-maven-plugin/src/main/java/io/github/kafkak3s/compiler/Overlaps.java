@@ -9,11 +9,14 @@ import java.util.Map;
 import java.util.Set;
 import java.util.TreeSet;
 
-/** Finds environments that cannot be on the same Kubernetes cluster: they claim the same things. */
+/**
+ * Finds environments that cannot share a Kubernetes cluster because they use the same object names
+ * or ports.
+ */
 final class Overlaps {
   private static final int MAX_NAMED = 3;
 
-  /** By claim, such as {@code node port 31092}, the directories that have it. */
+  /** The bundle directories that use each resource, such as {@code node port 31092}. */
   private final Map<String, List<String>> claims = new LinkedHashMap<>();
 
   /** Adds the objects of one bundle. */
@@ -31,7 +34,10 @@ final class Overlaps {
     own.forEach(claim -> claims.computeIfAbsent(claim, any -> new ArrayList<>()).add(directory));
   }
 
-  /** A node port is given once, and so is a port of K3s' load balancer, which nodes listen on. */
+  /**
+   * Records node ports and K3s ServiceLB ports. Each can be allocated only once, because the nodes
+   * listen on it.
+   */
   private static void addPorts(Map<?, ?> spec, Set<String> own) {
     if (spec.get("ports") instanceof List<?> ports) {
       boolean isOfNodes =
@@ -49,7 +55,7 @@ final class Overlaps {
     }
   }
 
-  /** Returns a line for each group of environments, by their directories. */
+  /** Returns a message for each group of conflicting environments, keyed by their directories. */
   Map<List<String>, String> lines() {
     Map<List<String>, List<String>> shared = new LinkedHashMap<>();
     claims.forEach((claim, directories) -> {

@@ -22,14 +22,15 @@ import java.util.Optional;
 import java.util.TreeMap;
 
 /**
- * What one cluster of kafka.yaml compiles to with given defaults. It depends on nothing else.
+ * The compiled output of one cluster. It depends only on the cluster definition and the defaults.
  *
- * @param file the cluster as it is declared
- * @param cluster what that means; empty where it cannot be resolved, and then there are no objects
- * @param objects its objects, after the user's patches
- * @param texts their texts by file name
- * @param findings what is wrong
- * @param notes lines for the user that are no findings
+ * @param file the cluster as declared in kafka.yaml
+ * @param cluster the resolved cluster; empty if resolution failed, in which case there are no
+ * objects
+ * @param objects the Kubernetes objects, with the user's patches applied
+ * @param texts the serialized objects by file name
+ * @param findings the errors and warnings
+ * @param notes informational messages that are not findings
  */
 record Rendering(
     KafkaFile file,

@@ -14,7 +14,6 @@ final class SharedNamespaces {
 
   private record Owner(String cluster, String directory, String text) {}
 
-  /** Adds a cluster with its bundle. */
   void add(KafkaFile file, Bundle bundle) {
     String namespace = file.metadata().effectiveNamespace();
     String text = bundle.files().get(file.name() + "-namespace.yaml");
@@ -34,7 +33,9 @@ final class SharedNamespaces {
     }
   }
 
-  /** Returns a line for each cluster that differs from the first one in its Namespace. */
+  /**
+   * Returns a message for each cluster whose Namespace manifest differs from the first cluster's.
+   */
   List<String> notes() {
     return notes;
   }

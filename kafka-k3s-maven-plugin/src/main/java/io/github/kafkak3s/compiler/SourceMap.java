@@ -19,16 +19,16 @@ import java.util.List;
 import java.util.Map;
 
 /**
- * The place in kafka.yaml that decides a value of a compiled object: the key of the field, or the
- * nearest key above it where the field is not written. {@link PodSpecFields} know their places; any
- * other field needs a line here, and {@code EveryFieldTest} fails without it.
+ * Maps a value in a generated object back to its source location in kafka.yaml: the field's key, or
+ * the nearest parent key if the field is omitted. {@link PodSpecFields} carry their own locations.
+ * Every other field must be mapped here, which {@code EveryFieldTest} enforces.
  */
 public record SourceMap(KafkaFile file) {
   private static final String OPTION_NAME = "[a-z][a-z0-9-]*(\\.[a-z0-9-]+)+";
   private static final String CONTAINER = "containers/";
   private static final String POD = "/spec/template/spec/";
 
-  /** The fields that options are computed from. */
+  /** The kafka.yaml field that each computed Kafka property is derived from. */
   private static final Map<String, String> FIELDS_BY_OPTION = Map.ofEntries(
       Map.entry("process.roles", "roles"),
       Map.entry("node.id", "firstNodeId"),
@@ -43,22 +43,22 @@ public record SourceMap(KafkaFile file) {
       Map.entry("early.start.listeners", "listeners"));
 
   /**
-   * A value of a compiled object.
+   * A value in a generated object.
    *
    * @param kind the object's kind
    * @param name the object's name
    * @param pointer the value's JSON pointer in the object
-   * @param text the value's text; in a block of several lines the line, such as
-   *     {@code num.partitions=3}
+   * @param text the value; for a multi-line block, the relevant line, such as {@code
+   * num.partitions=3}
    */
   public record Value(String kind, String name, String pointer, String text) {}
 
   /**
-   * Returns the place where a finding is resolved.
+   * Returns the location in kafka.yaml that the user must edit to fix a finding.
    *
-   * @param field the field that resolves it; empty where the value tells which one does
-   * @param about the Kafka option that the finding is about; any other text where it is about none
-   * @param value the value that it points at
+   * @param field the field to edit; empty to derive it from {@code value}
+   * @param about the Kafka property that the finding concerns; ignored if it is not a property name
+   * @param value the generated value that the finding points to
    */
   public Place of(String field, String about, Value value) {
     Place patch = patch(value);
@@ -104,7 +104,7 @@ public record SourceMap(KafkaFile file) {
     };
   }
 
-  /** Returns the fields that were passed on to the pods of an object. */
+  /** Returns the pod spec fields that kafka.yaml passes through to an object's pods. */
   private Map<String, Located<Object>> podFields(Value value) {
     if (value.kind().equals("StatefulSet")) {
       Located<PoolSpec> pool = file.spec().value(KafkaSpec.NODE_POOLS).get(pool(value.name(), ""));
@@ -124,7 +124,10 @@ public record SourceMap(KafkaFile file) {
         "spec", file.spec().value(KafkaSpec.TOPICS).isEmpty() ? "users" : "topics");
   }
 
-  /** Returns the place of a topic or user by its line: {@code topic orders partitions=12}. */
+  /**
+   * Returns the location of the topic or user in a provisioner line such as {@code topic orders
+   * partitions=12}.
+   */
   private Place provisioned(String line) {
     String[] words = line.split("[ =]", 3);
     return words.length > 1 && words[0].matches("topic|user|allow|deny")
@@ -139,7 +142,7 @@ public record SourceMap(KafkaFile file) {
         : nearestWritten("spec", "version");
   }
 
-  /** Returns the operation of a patch that has written a value, or null. */
+  /** Returns the location of the last patch operation that wrote the value, or null. */
   private Place patch(Value value) {
     Place found = null;
     for (PatchSpec patch : Located.values(file.spec().value(KafkaSpec.PATCHES))) {
@@ -157,7 +160,9 @@ public record SourceMap(KafkaFile file) {
     return found;
   }
 
-  /** Returns whether a patch is for an object, whose name may end with a hash. */
+  /**
+   * Returns whether a patch targets the named object, ignoring a hash suffix in the object's name.
+   */
   private static boolean isNamed(String name, String patched) {
     return name.equals(patched)
         || name.startsWith(patched + "-")
@@ -173,7 +178,7 @@ public record SourceMap(KafkaFile file) {
     return nearestWritten(JsonPointer.tokens(value.pointer()).toArray(String[]::new));
   }
 
-  /** Finds the pool that an object is named after, as the compiler names it; empty for none. */
+  /** Returns the pool that a generated object is named after, or an empty string. */
   private String pool(String name, String suffix) {
     for (String pool : file.spec().value(KafkaSpec.NODE_POOLS).keySet()) {
       if (name.equals(Pool.objectName(file.name(), pool) + suffix)) {
@@ -282,7 +287,7 @@ public record SourceMap(KafkaFile file) {
     if (name.startsWith("controller.quorum.")) {
       return inPool(file.spec().firstPool(Role.CONTROLLER).orElse(pool), "replicas");
     }
-    // What is left to the compiler follows from the number of brokers.
+    // The default replication settings are derived from the broker count.
     return name.endsWith("replication.factor")
             || name.endsWith("min.insync.replicas")
             || name.endsWith("min.isr")
@@ -290,7 +295,10 @@ public record SourceMap(KafkaFile file) {
         : nearestWritten("spec", "config");
   }
 
-  /** Returns the place of a field of the cluster, or of a pool where only pools have it. */
+  /**
+   * Returns the location of a cluster-level field, or of the pool's field if it exists only on
+   * pools.
+   */
   private Place field(String pool, String name) {
     return switch (name) {
       case "listeners", "podDisruptionBudget", "metrics" -> nearestWritten("spec", name);
@@ -307,7 +315,7 @@ public record SourceMap(KafkaFile file) {
     return nearestWritten(path.toArray(String[]::new));
   }
 
-  /** Returns the place of the last key of a path that is written. */
+  /** Returns the location of the deepest key of the path that is present in kafka.yaml. */
   private Place nearestWritten(String... path) {
     return file.tree().at(path[0]) == null
         ? file.metadata().get(Metadata.NAME).place()

@@ -1,5 +1,5 @@
 /**
- * From kafka.yaml to bundles: reads the file, resolves each environment, renders it and adds the
- * extra manifests. Writes nothing.
+ * Compiles kafka.yaml to bundles in memory: parses the file, resolves and renders each environment,
+ * and adds the extra manifests.
  */
 package io.github.kafkak3s.compiler;

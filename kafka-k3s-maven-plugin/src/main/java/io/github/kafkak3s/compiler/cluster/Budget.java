@@ -4,10 +4,10 @@ import io.github.kafkak3s.core.kafka.Role;
 import java.util.Optional;
 
 /**
- * One pod disruption budget.
+ * A PodDisruptionBudget.
  *
- * @param name its name, the cluster's, with the role where it covers one only
- * @param role the role of the pods that it covers; empty for every Kafka pod of the cluster
- * @param maxUnavailable how many of them a drain may evict at a time, at least 1
+ * @param name the cluster name, with a role suffix if the budget covers only one role
+ * @param role the role of the covered pods; empty for all Kafka pods of the cluster
+ * @param maxUnavailable the number of pods that a drain may evict at a time, at least 1
  */
 public record Budget(String name, Optional<Role> role, int maxUnavailable) {}

@@ -20,8 +20,8 @@ import java.util.Optional;
 import java.util.stream.Stream;
 
 /**
- * Computes the pod disruption budgets. Every pod is in exactly one: a pod under two cannot be
- * evicted at all (Kubernetes, "Specifying a Disruption Budget for your Application").
+ * Computes the PodDisruptionBudgets. Budgets never overlap, because a pod covered by two budgets
+ * cannot be evicted (Kubernetes, "Specifying a Disruption Budget for your Application").
  */
 record BudgetResolver(KafkaSpec spec, List<Pool> pools, Findings findings, List<String> notes) {
   List<Budget> resolve(String cluster) {
@@ -43,7 +43,10 @@ record BudgetResolver(KafkaSpec spec, List<Pool> pools, Findings findings, List<
     return List.copyOf(budgets);
   }
 
-  /** Returns the budget of some pods; none, with a note or a finding, where none may be evicted. */
+  /**
+   * Returns the budget for a group of pods. If no pod may be evicted, adds a note or a finding and
+   * returns no budget.
+   */
   private List<Budget> budget(String name, Optional<Role> role, int pods, int allowed, int voters) {
     BudgetSpec written = spec.value(KafkaSpec.BUDGET);
     if (written.kind() == BudgetSpec.Kind.NUMBER) {
@@ -89,7 +92,10 @@ record BudgetResolver(KafkaSpec spec, List<Pool> pools, Findings findings, List<
     findings.add(finding.withFix(Optional.of(new Fix.Decrement(tightest.minIsrOption()))));
   }
 
-  /** Returns where an option is written, if it is: in a pool, else for the cluster. */
+  /**
+   * Returns the location of a Kafka property in kafka.yaml, checking the pools before {@code
+   * spec.config}.
+   */
   private Optional<Place> placeOf(String option) {
     return Stream.concat(
             pools.stream().map(pool -> pool.spec().value(PoolSpec.CONFIG)),

@@ -18,20 +18,19 @@ import java.util.Optional;
 import java.util.Set;
 
 /**
- * One resolved cluster, of one environment. Its components are what had to be computed; a field
- * that is used as it is written is asked of {@link #spec}.
+ * A fully resolved Kafka cluster for one environment. The components hold computed values; read
+ * fields that need no computation from {@link #spec}.
  *
- * @param file what kafka.yaml says about it
+ * @param file the cluster as declared in kafka.yaml
  * @param defaults the defaults of the bundle
  * @param release the Kafka release
  * @param image the image of every Kafka container
- * @param listeners the listeners, in the order that they are written: for brokers, clients,
- *     controllers, clients outside; of several for one of them those that are used come first, then
- *     by port
+ * @param listeners the listeners, ordered by purpose (brokers, clients, controllers, external),
+ * then with listeners in use first, then by port
  * @param pools the node pools in the order of kafka.yaml
- * @param budgets the pod disruption budgets; every pod is in at most one
- * @param topics the declared topics by name
- * @param security TLS, authentication and authorization; absent for plaintext
+ * @param budgets the PodDisruptionBudgets; each pod is covered by at most one
+ * @param topics the declared topics, sorted by name
+ * @param security TLS, authentication and authorization; empty for plaintext
  */
 public record Cluster(
     KafkaFile file,
@@ -62,7 +61,7 @@ public record Cluster(
     return file.directory();
   }
 
-  /** Returns the user's labels, for the metadata of every object but never for pods or claims. */
+  /** Returns the user's labels, which are added to every object but not to pods or PVCs. */
   public Map<String, String> labels() {
     return Located.values(file.metadata().value(Metadata.LABELS));
   }
@@ -79,17 +78,26 @@ public record Cluster(
         .orElseGet(() -> ClusterIds.derive(namespace(), name(), file.environment()));
   }
 
-  /** Returns the metadata version of the first format; empty for the release's own. */
+  /**
+   * Returns the metadata version used for the initial storage format; empty for the release's
+   * default.
+   */
   public Optional<String> metadataVersion() {
     return spec().given(KafkaSpec.METADATA_VERSION);
   }
 
-  /** Returns whether the API server rejects what would stop the cluster. */
+  /**
+   * Returns whether the bundle has a ValidatingAdmissionPolicy that rejects changes that would stop
+   * the cluster.
+   */
   public boolean hasAdmissionPolicy() {
     return spec().value(KafkaSpec.ADMISSION_POLICY);
   }
 
-  /** Returns whether the bundle contains the Namespace: never one of Kubernetes itself. */
+  /**
+   * Returns whether the bundle contains the Namespace. Current defaults never create {@code
+   * default} or {@code kube-*}.
+   */
   public boolean createNamespace() {
     boolean isKubernetes = namespace().equals("default") || namespace().startsWith("kube-");
     return spec().value(KafkaSpec.NAMESPACE).value(KafkaSpec.NamespaceSpec.CREATE)
@@ -106,27 +114,32 @@ public record Cluster(
     return spec().given(KafkaSpec.METRICS).map(Metrics::new);
   }
 
-  /** Returns whether a program changes the running cluster: its topics, users or nodes. */
+  /**
+   * Returns whether the cluster needs the provisioner, because it has topics or users or was scaled
+   * up.
+   */
   public boolean isProvisioned() {
     return !topics.isEmpty()
         || security.isPresent() && !security.get().users().isEmpty()
         || hasGrown();
   }
 
-  /** Returns whether controllers can join the running cluster, as in one that has grown. */
+  /** Returns whether the cluster uses a dynamic quorum, which controllers can join at runtime. */
   public boolean hasDynamicQuorum() {
     return nodes().get(0).options().containsKey(Quorum.BOOTSTRAP);
   }
 
   /**
-   * Returns whether nodes are added while the cluster runs, or were: then a program gives its
-   * topics the replicas that they lack.
+   * Returns whether the running cluster is being or has been scaled up. The provisioner then adds
+   * replicas to existing topics.
    */
   public boolean hasGrown() {
     return hasDynamicQuorum() || defaults.quorum().hasGrown() || hasMoreBrokers();
   }
 
-  /** Returns whether a running cluster gets brokers, and with them a higher replication factor. */
+  /**
+   * Returns whether adding brokers to the running cluster raises its default replication factor.
+   */
   private boolean hasMoreBrokers() {
     FormedQuorum formed = defaults.quorum();
     return !defaults.hasProvisionJob()
@@ -138,12 +151,12 @@ public record Cluster(
         && pools.stream().noneMatch(pool -> NameChecks.isOfProgram(pool.name()));
   }
 
-  /** Returns whether controllers find out by themselves whether they may format an empty disk. */
+  /** Returns whether controllers detect automatically if it is safe to format an empty disk. */
   public boolean formsItself() {
     return defaults.formsItself(release);
   }
 
-  /** Returns whether Kafka has certificates, and uses renewed ones without a restart. */
+  /** Returns whether the cluster uses TLS and reloads renewed certificates without a restart. */
   public boolean reloadsCertificates() {
     return security.isPresent() && defaults.since(Defaults.Level.SEVENTH);
   }
@@ -158,7 +171,7 @@ public record Cluster(
     return security.isPresent() && security.get().hasPasswords();
   }
 
-  /** Returns the nodes of all pools, in order. */
+  /** Returns the Kafka nodes of all pools, in order. */
   public List<ClusterNode> nodes() {
     return Pool.nodesOf(pools);
   }
@@ -173,18 +186,18 @@ public record Cluster(
     return Pool.nodesOf(pools, Role.CONTROLLER);
   }
 
-  /** Returns the listeners that nodes with some of these roles open, in order. */
+  /** Returns the listeners opened by a Kafka node with the given roles, in order. */
   public List<Listener> listenersOf(Set<Role> roles) {
     return listeners.stream().filter(listener -> listener.isOpenedBy(roles)).toList();
   }
 
-  /** Returns the listeners of a purpose, in order; at least one, but for EXTERNAL. */
+  /** Returns the listeners with the given purpose, in order. Only EXTERNAL can have none. */
   public List<Listener> listenersFor(Listener.Purpose purpose) {
     return Listener.withPurpose(listeners, purpose);
   }
 
   /**
-   * Returns the safest listener of a purpose: where users have credentials, or at least with TLS.
+   * Returns the most secure listener with the given purpose, preferring authentication, then TLS.
    */
   public Listener safestFor(Listener.Purpose purpose) {
     return listenersFor(purpose).stream()
@@ -202,7 +215,7 @@ public record Cluster(
     return name() + "-bootstrap" + domain();
   }
 
-  /** Returns the host names of brokers and controllers, those of single pods as wildcards. */
+  /** Returns the DNS names of brokers and controllers, with wildcards for per-pod names. */
   public List<String> hostNames() {
     String local = "." + namespace();
     List<String> names = new ArrayList<>(List.of(name() + "-bootstrap"));
@@ -214,7 +227,7 @@ public record Cluster(
     return List.copyOf(new LinkedHashSet<>(names));
   }
 
-  /** Returns the IPv4 addresses of external access. */
+  /** Returns the IPv4 addresses of the external listeners that use the cluster's certificate. */
   public List<String> addresses() {
     return listenersFor(Listener.Purpose.EXTERNAL).stream()
         .map(listener -> listener.exposure().orElseThrow())
@@ -224,7 +237,7 @@ public record Cluster(
         .toList();
   }
 
-  /** Returns what every host name ends with: {@code .<namespace>.svc.<domain>}. */
+  /** Returns the suffix of every pod host name: {@code .<namespace>.svc.<domain>}. */
   private String domain() {
     String host = nodes().get(0).host();
     return host.substring(host.indexOf('.') + 1 + name().length());

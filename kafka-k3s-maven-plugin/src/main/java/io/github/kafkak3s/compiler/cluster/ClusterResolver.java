@@ -34,7 +34,10 @@ import java.util.Optional;
 
 /** Resolves a kafka.yaml: all defaults, ids, names, addresses, the quorum and the budgets. */
 public final class ClusterResolver {
-  /** The minor release of Kubernetes in which admissionregistration.k8s.io/v1 has policies. */
+  /**
+   * The first Kubernetes minor release with ValidatingAdmissionPolicy in
+   * admissionregistration.k8s.io/v1.
+   */
   private static final int ADMISSION_POLICIES = 30;
 
   private final KafkaFile file;
@@ -62,9 +65,9 @@ public final class ClusterResolver {
    * Resolves one cluster.
    *
    * @param defaults the defaults of the bundle
-   * @param catalogues the options of Kafka's releases, shared by the clusters of one run
-   * @param notes receives what is worth a line to the user although nothing is wrong
-   * @return the cluster, or nothing with findings
+   * @param catalogues the config properties of each Kafka release, shared by all clusters in a run
+   * @param notes receives informational messages
+   * @return the cluster, or empty if an error was reported
    */
   public static Optional<Cluster> resolve(
       KafkaFile file,
@@ -124,7 +127,7 @@ public final class ClusterResolver {
     return Optional.of(cluster);
   }
 
-  /** Checks the fields that are used as they are written. */
+  /** Validates the fields that are used without further resolution. */
   private void checkWritten(Cluster cluster) {
     checkMetadataVersion(cluster.release());
     checkLogging(cluster.release());
@@ -208,7 +211,10 @@ public final class ClusterResolver {
     }
   }
 
-  /** Brokers rename partitions that are not in the metadata of their cluster to *-stray. */
+  /**
+   * Prevents a new cluster on existing volumes: brokers would rename all partitions unknown to the
+   * new metadata to *-stray.
+   */
   private void rejectNewClusterOnOldDisks(Place logDir) {
     if (spec.find(KafkaSpec.CLUSTER_ID).isEmpty()) {
       findings.add(
@@ -256,8 +262,9 @@ public final class ClusterResolver {
   }
 
   /**
-   * The application of a user without a namespace runs in that of Kafka, which a NetworkPolicy
-   * blocks unless it is listed. Super users are people, and some applications run outside.
+   * Adds a note if the NetworkPolicy would block a user's application. A user without a namespace
+   * is assumed to run in Kafka's namespace. Super users, who are usually people, and clusters with
+   * external listeners are skipped.
    */
   private void noteBlockedUser(Cluster cluster) {
     if (cluster.clientNamespaces().isEmpty()

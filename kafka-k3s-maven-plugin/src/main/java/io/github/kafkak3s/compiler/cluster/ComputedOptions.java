@@ -4,7 +4,10 @@ import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.Optional;
 
-/** The Kafka options that the compiler computes, and the field of kafka.yaml that decides each. */
+/**
+ * The Kafka config properties that the compiler computes, and the kafka.yaml field that controls
+ * each.
+ */
 public final class ComputedOptions {
   private static final Map<String, String> EXACT = new LinkedHashMap<>();
   private static final Map<String, String> PREFIXES = new LinkedHashMap<>();
@@ -44,14 +47,17 @@ public final class ComputedOptions {
 
   private ComputedOptions() {}
 
-  /** Returns the field that decides an option, if the compiler owns it. */
+  /**
+   * Returns the kafka.yaml field that controls a property, or empty if users may set the property
+   * directly.
+   */
   public static Optional<String> fieldFor(String option) {
     String exact = EXACT.get(option);
     if (exact != null) {
       return Optional.of(exact);
     }
     if (option.contains("oauthbearer")) {
-      // Kafka's options for the clock and for the refresh of keys are the user's.
+      // Users may set the OAuth properties for clock skew and key refresh.
       return option.startsWith("sasl.") ? Optional.empty() : Optional.of("spec.oauth");
     }
     for (Map.Entry<String, String> prefix : PREFIXES.entrySet()) {

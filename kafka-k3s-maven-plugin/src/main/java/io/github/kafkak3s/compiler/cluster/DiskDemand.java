@@ -14,7 +14,10 @@ import io.github.kafkak3s.core.kubernetes.Quantity;
 import java.util.List;
 import java.util.Map;
 
-/** Adds up what the declared topics may keep, and compares it with the volumes of the brokers. */
+/**
+ * Sums the retention limits of the declared topics and compares the total with the brokers'
+ * volumes.
+ */
 final class DiskDemand {
 
   private static final long MEBI = 1L << 20;
@@ -24,7 +27,8 @@ final class DiskDemand {
   private final Findings findings;
 
   /**
-   * In MiB over all replicas: by the topics' own limits, and with all limits and active segments.
+   * The total of the topics' own retention limits, in MiB across all replicas. {@code all} also
+   * counts inherited limits and active segments.
    */
   private double own;
 
@@ -33,14 +37,17 @@ final class DiskDemand {
   private double largest = -1;
   private Place ofLargest;
 
-  /** Makes a sum for the pools with brokers. */
+  /** Creates an empty total for the given broker pools. */
   DiskDemand(List<Pool> pools, BrokerConfig defaults, Findings findings) {
     this.pools = pools;
     this.defaults = defaults;
     this.findings = findings;
   }
 
-  /** Adds a topic that deletes old records, with the number of replicas of all its partitions. */
+  /**
+   * Adds a topic with a delete cleanup policy. {@code count} is its total number of partition
+   * replicas.
+   */
   void add(String name, Located<TopicSpec> topic, Map<String, String> config, long count) {
     String limit = TieredTopics.limitOfDisk(config);
     boolean isOwn = config.containsKey(limit);
@@ -62,7 +69,10 @@ final class DiskDemand {
     }
   }
 
-  /** Reports limits that kafka.yaml sets; its default expects that few topics grow so large. */
+  /**
+   * Reports retention limits that exceed the volumes. Only explicit limits are checked: the default
+   * assumes that few topics reach it.
+   */
   void check(KafkaSpec spec) {
     long disks = 0;
     long smallest = Long.MAX_VALUE;
@@ -74,7 +84,7 @@ final class DiskDemand {
       smallest = Math.min(smallest, disk);
       isWritten |= Retention.isWritten(spec, pool);
     }
-    // Kafka gives each broker as many replicas, whatever the size of its disk.
+    // Kafka spreads replicas evenly across brokers, regardless of disk size.
     long brokers = Math.min(Pool.nodesOf(pools).size(), replicas);
     if (isWritten && brokers > 0 && all / brokers > smallest) {
       RetentionLimits fit = RetentionLimits.fitting(smallest, (replicas + brokers - 1) / brokers);

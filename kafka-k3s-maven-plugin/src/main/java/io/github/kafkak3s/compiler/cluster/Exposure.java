@@ -4,16 +4,16 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * The external access to a listener: a bootstrap address, and an advertised one for each broker.
+ * External access to a listener: a bootstrap address and an advertised address for each broker.
  *
- * @param type what forwards the connections
- * @param host the bootstrap host, a name or an IPv4 address
+ * @param type the mechanism that forwards connections
+ * @param host the bootstrap host, a DNS name or an IPv4 address
  * @param port the bootstrap port
- * @param certificate the Secret with the certificate that clients see; empty for that of the
- *     cluster
+ * @param certificate the Secret with the certificate presented to clients; empty to use the
+ * cluster's certificate
  */
 public record Exposure(ExposureType type, String host, int port, Optional<String> certificate) {
-  /** Returns whether the brokers share the host, and each has a port of its own. */
+  /** Returns whether all brokers share one host and differ by port. */
   boolean isShared() {
     return type == ExposureType.NODE_PORT || type == ExposureType.SERVICE_LB;
   }
@@ -33,7 +33,10 @@ public record Exposure(ExposureType type, String host, int port, Optional<String
     return host.matches("[0-9.]+");
   }
 
-  /** Returns the names that the cluster's certificate needs for it, of brokers as a wildcard. */
+  /**
+   * Returns the DNS names that the cluster's certificate needs for this listener, with a wildcard
+   * for per-broker names.
+   */
   List<String> names() {
     if (isAddress() || certificate.isPresent()) {
       return List.of();

@@ -24,13 +24,16 @@ import java.util.TreeSet;
 /** Resolves the addresses and ports of external access. */
 record ExposureResolver(KafkaSpec spec, Findings findings) {
   private static final int TRAEFIK_PORT = 443;
-  /** Kubernetes assigns other node ports first, from 30086 on (ServiceNodePortStaticSubrange). */
+  /**
+   * The start of the node port range. Kubernetes prefers ports from 30086 upwards for automatic
+   * assignment (ServiceNodePortStaticSubrange).
+   */
   private static final int FIRST_NODE_PORT = 30_000;
 
   private static final int LAST_NODE_PORT = 32_767;
   private static final int LAST_PORT = 65_535;
 
-  /** Returns the external access to a listener with {@code expose}. */
+  /** Resolves the {@code expose} field of a listener. */
   Exposure resolve(ListenerSpec listener, boolean isEncrypted) {
     Located<ExposeSpec> located = listener.get(ListenerSpec.EXPOSE);
     ExposeSpec expose = located.value();

@@ -1,13 +1,15 @@
 package io.github.kafkak3s.compiler.cluster;
 
-/** What forwards the connections of clients outside of Kubernetes to the brokers. */
+/** The mechanism that forwards connections from external clients to the brokers. */
 public enum ExposureType {
-  /** A port of every K3s node. */
+  /** A NodePort Service, reachable on every Kubernetes node. */
   NODE_PORT,
-  /** A port of every K3s node, which K3s' own load balancer opens. */
+  /**
+   * A LoadBalancer Service handled by K3s ServiceLB, which opens the port on every Kubernetes node.
+   */
   SERVICE_LB,
-  /** An address for each Service. */
+  /** A LoadBalancer Service with its own IP address. */
   LOAD_BALANCER,
-  /** Traefik, by the host name in the client's TLS handshake (SNI). */
+  /** Traefik, which routes by the host name in the client's TLS handshake (SNI). */
   TRAEFIK
 }

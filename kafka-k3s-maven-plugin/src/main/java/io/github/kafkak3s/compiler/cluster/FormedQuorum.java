@@ -4,18 +4,15 @@ import java.util.Map;
 import java.util.Set;
 
 /**
- * The quorum of a committed bundle, which the running cluster keeps, and the replicas of its
- * topics.
+ * The quorum and replication factor of the running cluster, as recorded in its committed bundle.
  *
- * @param voters {@code controller.quorum.voters} of each pod that has it; empty where nothing is
- *     committed
+ * @param voters {@code controller.quorum.voters} by pod; empty if nothing is committed
  * @param isDynamic whether controllers can join and leave the running quorum (KIP-853)
- * @param images the images of its pods
- * @param replicas the replication factor that topics had by default; the maximum where it is
- *     unknown
- * @param isReplicated whether a program gives topics the replicas that they lack
- * @param isGuardedByPolicy whether {@code bootstrap} and {@code reformat} alone decide which
- *     controllers format an empty disk, and stay in charge
+ * @param images the images of the cluster's pods
+ * @param replicas the committed default replication factor; {@code Integer.MAX_VALUE} if unknown
+ * @param isReplicated whether the provisioner adds replicas to existing topics
+ * @param isGuardedByPolicy whether only {@code bootstrap} and {@code reformat} control which
+ * controllers may format an empty disk
  */
 public record FormedQuorum(
     Map<String, String> voters,
@@ -24,7 +21,7 @@ public record FormedQuorum(
     int replicas,
     boolean isReplicated,
     boolean isGuardedByPolicy) {
-  /** The quorum of a cluster of which nothing is committed. */
+  /** The quorum of a cluster without a committed bundle. */
   public static final FormedQuorum NONE =
       new FormedQuorum(Map.of(), false, Set.of(), Integer.MAX_VALUE, false, false);
 
@@ -33,7 +30,7 @@ public record FormedQuorum(
     images = Set.copyOf(images);
   }
 
-  /** Returns whether nodes were added while the cluster ran. */
+  /** Returns whether Kafka nodes were added to the running cluster. */
   public boolean hasGrown() {
     return isDynamic || isReplicated;
   }

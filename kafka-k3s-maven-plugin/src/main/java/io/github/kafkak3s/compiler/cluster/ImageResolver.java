@@ -13,11 +13,14 @@ import io.github.kafkak3s.core.kafka.KafkaImage;
 import io.github.kafkak3s.core.kafka.KafkaRelease;
 import java.util.Optional;
 
-/** Resolves the image to a full reference and its contract. */
+/** Resolves {@code spec.image} to a full image reference and a known image family. */
 final class ImageResolver {
   private ImageResolver() {}
 
-  /** Returns the release that runs: the image's tag may name another one of the same line. */
+  /**
+   * Returns the Kafka release in the image. The tag may select a different patch release than
+   * {@code spec.version}.
+   */
   static KafkaRelease running(ImageSpec spec, KafkaRelease release) {
     if (spec.find(ImageSpec.TAG).isEmpty()) {
       return release;
@@ -76,7 +79,9 @@ final class ImageResolver {
         Located.values(spec.value(ImageSpec.PULL_SECRETS))));
   }
 
-  /** Puts Docker Hub before a repository without a registry, as container runtimes do. */
+  /**
+   * Prefixes a repository that has no registry with {@code docker.io}, as container runtimes do.
+   */
   static String qualified(String repository) {
     int slash = repository.indexOf('/');
     String first = slash < 0 ? "" : repository.substring(0, slash);

@@ -9,12 +9,12 @@ import java.util.Optional;
 import java.util.Set;
 
 /**
- * One listener.
+ * A Kafka listener.
  *
- * @param name Kafka's name, upper case by convention: {@code REPLICATION}
- * @param port TCP port
- * @param purpose what connects to it
- * @param portName the name of the port in Kubernetes: lower case, at most 15 characters
+ * @param name the listener name in Kafka, upper case by convention: {@code REPLICATION}
+ * @param port the TCP port
+ * @param purpose the kind of peer that connects to it
+ * @param portName the Kubernetes port name: lower case, at most 15 characters
  * @param isEncrypted whether it uses TLS
  * @param authentication how clients authenticate
  * @param exposure its external access; present only with purpose EXTERNAL
@@ -27,9 +27,9 @@ public record Listener(
     boolean isEncrypted,
     Authentication authentication,
     Optional<Exposure> exposure) {
-  /** What connects to a listener; in the order in which listeners are written. */
+  /** The kind of peer that connects to a listener. Listeners are generated in this order. */
   public enum Purpose {
-    /** Other brokers: replication. */
+    /** Other brokers, for replication. */
     BROKERS,
     /** Producers, consumers and administrators in pods. */
     CLIENTS,
@@ -39,17 +39,17 @@ public record Listener(
     EXTERNAL
   }
 
-  /** Returns the name that the port of a listener has in Kubernetes. */
+  /** Converts a listener name to a Kubernetes port name. */
   static String portName(String listener) {
     return listener.toLowerCase(Locale.ROOT).replace('_', '-');
   }
 
-  /** Returns the listeners of a purpose, in order. */
+  /** Returns the listeners with the given purpose, in order. */
   static List<Listener> withPurpose(List<Listener> listeners, Purpose purpose) {
     return listeners.stream().filter(listener -> listener.purpose == purpose).toList();
   }
 
-  /** Returns whether a node with these roles opens it. */
+  /** Returns whether a Kafka node with the given roles opens this listener. */
   boolean isOpenedBy(Set<Role> roles) {
     return roles.contains(purpose == Purpose.CONTROLLERS ? Role.CONTROLLER : Role.BROKER);
   }
@@ -64,7 +64,6 @@ public record Listener(
     return authentication == Authentication.MUTUAL_TLS;
   }
 
-  /** Returns its security protocol. */
   public SecurityProtocol protocol() {
     return SecurityProtocol.of(
         isEncrypted, isEncrypted && (asksPassword() || authentication == Authentication.OAUTH));

@@ -25,9 +25,9 @@ import java.util.Set;
 import java.util.stream.Collectors;
 
 /**
- * Resolves the listeners: adds the defaults, and sorts them as they are written. TLS listeners have
- * other names and ports than plaintext ones, so that both can be open while a running cluster moves
- * from one to the other.
+ * Resolves the listeners: adds the default listeners and sorts them into output order. TLS
+ * listeners use different names and ports than plaintext listeners, so both can be open while a
+ * running cluster migrates to or from TLS.
  */
 final class ListenerResolver {
   private static final int MAX_PORT_NAME_LENGTH = 15;
@@ -38,12 +38,15 @@ final class ListenerResolver {
   private final KafkaSpec spec;
   private final Findings findings;
 
-  /** The defaults come first, so that a finding about a clash stands at what the user wrote. */
+  /**
+   * All listeners, defaults first, so that a conflict is reported at the listener that the user
+   * declared.
+   */
   private final List<Declared> declared = new ArrayList<>();
 
   private int defaults;
 
-  /** The state of plaintext listeners; absent in a cluster without TLS. */
+  /** The value of {@code tls.plaintext}; empty if the cluster has no TLS. */
   private final Optional<Plaintext> plaintext;
 
   ListenerResolver(KafkaSpec spec, Findings findings) {
@@ -172,9 +175,9 @@ final class ListenerResolver {
   }
 
   /**
-   * Makes a listener.
+   * Creates a listener.
    *
-   * @param own how clients authenticate, where that is not as in the whole cluster
+   * @param own the listener's authentication, if it overrides the cluster's
    */
   private Listener listener(
       String name,
@@ -252,7 +255,7 @@ final class ListenerResolver {
     }
   }
 
-  /** Returns the first port after those of the defaults that no listener has. */
+  /** Returns the first unused port above the default ports. */
   private int freePort() {
     Set<Integer> taken =
         declared.stream().map(each -> each.listener().port()).collect(Collectors.toSet());

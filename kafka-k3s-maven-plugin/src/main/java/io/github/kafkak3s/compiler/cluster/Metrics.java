@@ -6,23 +6,23 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * The metrics of a cluster for Prometheus.
+ * The Prometheus metrics settings of a cluster.
  *
- * @param spec what kafka.yaml says about them
+ * @param spec the {@code metrics} section of kafka.yaml
  */
 public record Metrics(MetricsSpec spec) {
-  /** The name of the port in the pods. */
+  /** The name of the metrics container port. */
   public static final String PORT_NAME = "metrics";
 
-  /** The exporter's user. */
+  /** The Kafka user that the exporter authenticates as. */
   public static final String USER = "exporter";
 
-  /** Returns the image of the exporter, where there is one. */
+  /** Returns the exporter image, or empty if the exporter is disabled. */
   public Optional<String> exporter() {
     return spec.exporter().map(ImageResolver::qualified);
   }
 
-  /** Returns the port of a JMX exporter agent in every Kafka pod, where there is one. */
+  /** Returns the port of the JMX exporter agent in the Kafka pods, if configured. */
   public Optional<Integer> jmxPort() {
     return spec.given(MetricsSpec.JMX_PORT);
   }
@@ -32,7 +32,7 @@ public record Metrics(MetricsSpec spec) {
     return NetworkPolicySpec.Client.namespaces(spec.given(MetricsSpec.CLIENTS));
   }
 
-  /** Returns whether there is a PodMonitor, instead of annotations. */
+  /** Returns whether Prometheus discovers the pods through a PodMonitor instead of annotations. */
   public boolean isMonitored() {
     return spec.value(MetricsSpec.POD_MONITOR);
   }

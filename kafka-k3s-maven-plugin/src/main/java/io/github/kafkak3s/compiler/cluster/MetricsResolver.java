@@ -14,7 +14,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 
-/** Checks the metrics of a cluster, and resolves the user of their exporter. */
+/** Validates the metrics settings and resolves the exporter's Kafka user. */
 record MetricsResolver(Findings findings) {
   void check(Located<MetricsSpec> located, List<Listener> listeners) {
     MetricsSpec metrics = located.value();
@@ -67,7 +67,7 @@ record MetricsResolver(Findings findings) {
     }
   }
 
-  /** Returns the exporter's own user, where clients authenticate. */
+  /** Returns the exporter's Kafka user if clients must authenticate. */
   static Optional<User> user(KafkaSpec spec, Findings findings) {
     if (!hasUser(spec)) {
       return Optional.empty();

@@ -15,21 +15,20 @@ import java.util.Set;
 import java.util.regex.Pattern;
 
 /**
- * Reports names that result in too long ones, or in those of other objects; never truncates one.
+ * Reports names that would produce object names that are too long or already in use. Names are
+ * never truncated.
  *
- * @param isDynamic whether the quorum is dynamic, as in a cluster that has grown
+ * @param isDynamic whether the cluster has been scaled up and therefore has a provisioner
  */
 record NameChecks(boolean isDynamic, Findings findings) {
   private static final Set<String> RESERVED_POOLS =
       Set.of("topics", "bootstrap", "config", "namespace");
 
-  /**
-   * Pool names that are reserved with declared topics or users, and in clusters that have grown.
-   */
+  /** Pool names that are reserved if the cluster has topics or users or has been scaled up. */
   private static final Pattern RESERVED_WITH_TOPICS =
       Pattern.compile("provision(-program|-[0-9]+)?");
 
-  // Patterns of the keys of labels and annotations that users cannot set.
+  // Patterns of the label and annotation keys that users cannot set.
   private static final String OURS = "kafka-k3s/.*";
   private static final String OWN_LABEL =
       OURS + "|app\\.kubernetes\\.io/(name|instance|managed-by)";
@@ -60,7 +59,7 @@ record NameChecks(boolean isDynamic, Findings findings) {
     }
     limit(name.value() + "-bootstrap", "the Service", LABEL, name.place());
     if (isProvisioned(file.spec())) {
-      // The name of a Job is a label of its pod.
+      // The Job name becomes a label value on its pod.
       limit(name.value() + "-provision-0123456789", "the Job", LABEL, name.place());
     }
     file.spec()
@@ -78,9 +77,7 @@ record NameChecks(boolean isDynamic, Findings findings) {
         "an annotation that protects objects from being pruned or rewritten");
   }
 
-  /**
-   * Returns whether a pool has the name of an object of the program that provisions the cluster.
-   */
+  /** Returns whether a pool name would collide with one of the provisioner's objects. */
   static boolean isOfProgram(String pool) {
     return RESERVED_WITH_TOPICS.matcher(pool).matches();
   }

@@ -12,10 +12,10 @@ import java.util.StringJoiner;
 import java.util.TreeMap;
 
 /**
- * Computes the complete Kafka options of every node of one pool. The replication options stand in
- * the files of both roles: topics that are created explicitly get the controller's values, and
- * clusters that 4.1 or later has formatted freeze the active controller's first min.insync.replicas
- * (ELR, KIP-966; documented by apache/kafka pull request 20237).
+ * Computes the complete Kafka config of each node in a pool. Replication properties are written for
+ * both roles: explicitly created topics get the controller's values, and clusters formatted by
+ * Kafka 4.1 or later persist the active controller's initial min.insync.replicas (ELR, KIP-966; see
+ * apache/kafka pull request 20237).
  */
 record NodeOptions(
     String cluster,
@@ -28,7 +28,7 @@ record NodeOptions(
     Map<String, String> retention,
     Map<String, String> config,
     Replication replication) {
-  /** Returns the options of {@code spec.config} with those of a pool on top. */
+  /** Merges {@code spec.config} with a pool's config. The pool's values take precedence. */
   static Map<String, String> merged(Map<String, Option> cluster, Map<String, Option> pool) {
     Map<String, String> merged = new TreeMap<>();
     for (Map<String, Option> config : List.of(cluster, pool)) {
@@ -39,7 +39,7 @@ record NodeOptions(
     return merged;
   }
 
-  /** Returns the options of one node in the order that they are written. */
+  /** Returns the config of one Kafka node, in output order. */
   Map<String, String> of(int id, String pod, String host) {
     boolean broker = roles.contains(Role.BROKER);
     List<Listener> open = new ArrayList<>();
@@ -52,11 +52,11 @@ record NodeOptions(
         open.add(listener);
         bound.add(listener.name() + "://:" + listener.port());
       }
-      // The others learn the address of a controller that joins from itself.
+      // A controller that joins a dynamic quorum must advertise its own address.
       if (listener.isOpenedBy(roles) && (!forControllers || quorum.isDynamic())) {
         advertised.add(listener.name() + "://" + address(listener, id, pod, host));
       }
-      // A broker maps the controllers' listener too, since it connects to it.
+      // Brokers also map the controller listener, because they connect to it.
       if (forControllers || broker) {
         protocols.add(listener.name() + ":" + listener.protocol());
       }
@@ -84,8 +84,8 @@ record NodeOptions(
       options.put("metadata.log.dir", logDirectories.get(0));
     }
     if (broker) {
-      // A broker that exits after Kafka's 60 s, while another node still pulls its image, ends
-      // in back-off.
+      // With Kafka's 60 s default, a broker exits and enters CrashLoopBackOff while another node is
+      // still pulling the image.
       options.put("initial.broker.registration.timeout.ms", "600000");
       options.put("auto.create.topics.enable", "false");
     }
@@ -105,7 +105,7 @@ record NodeOptions(
         .orElse(host + ":" + listener.port());
   }
 
-  /** Returns the names of a purpose's listeners; the first is the one that nodes use. */
+  /** Returns the listener names for a purpose. Kafka nodes connect to the first. */
   private List<String> names(Listener.Purpose purpose) {
     return Listener.withPurpose(listeners, purpose).stream().map(Listener::name).toList();
   }

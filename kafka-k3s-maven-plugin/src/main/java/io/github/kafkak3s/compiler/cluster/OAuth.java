@@ -9,15 +9,16 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /**
- * Authentication by tokens of an OpenID Connect provider, with Kafka's own classes (KIP-768).
+ * Token authentication against an OpenID Connect provider, using Kafka's built-in classes
+ * (KIP-768).
  *
- * @param issuer the claim {@code iss}
- * @param audience the claim {@code aud}
- * @param usernameClaim the claim that names the user
- * @param keys the URL of the provider's keys
- * @param tokens the URL where clients get tokens, if it is known
- * @param scope the scope that clients ask for
- * @param authority the authority of the provider's certificate in PEM, in one line
+ * @param issuer the expected {@code iss} claim
+ * @param audience the expected {@code aud} claim
+ * @param usernameClaim the claim that holds the user name
+ * @param keys the provider's JWKS URL
+ * @param tokens the provider's token endpoint URL, if known
+ * @param scope the scope that clients request
+ * @param authority the CA of the provider's certificate, as single-line PEM
  */
 public record OAuth(
     String issuer,
@@ -30,10 +31,10 @@ public record OAuth(
   private static final String CLASSES = "org.apache.kafka.common.security.oauthbearer.";
   private static final String MECHANISM = "OAUTHBEARER";
 
-  /** Since Kafka 4.0 a JVM opens no other URL for a login. */
+  /** Kafka 4.0 and later only connect to OAuth URLs listed in this system property. */
   private static final String ALLOWED = "-Dorg.apache.kafka.sasl.oauthbearer.allowed.urls=";
 
-  /** The issuers whose endpoints follow from their name. */
+  /** Providers whose endpoints can be derived from the issuer URL. */
   private enum Provider {
     KEYCLOAK(
         "(https?://.+/realms/[^/]+)",
@@ -64,9 +65,7 @@ public record OAuth(
     }
   }
 
-  /**
-   * Returns what kafka.yaml means; nothing where the URL of the keys is neither there nor known.
-   */
+  /** Resolves the {@code oauth} section; empty if the JWKS URL is neither given nor derivable. */
   static Optional<OAuth> of(OAuthSpec spec) {
     String issuer = spec.value(OAuthSpec.ISSUER);
     String audience = spec.value(OAuthSpec.AUDIENCE);
@@ -99,7 +98,7 @@ public record OAuth(
             .map(pem -> pem.strip().replaceAll("\\s+", " "))));
   }
 
-  /** Returns the issuer whose keys are at a URL, where it is a known provider. */
+  /** Returns the issuer for a JWKS URL if the URL belongs to a known provider. */
   public static Optional<String> issuerOf(String keys) {
     for (Provider provider : Provider.values()) {
       if (keys.endsWith(provider.keys)) {
@@ -113,17 +112,17 @@ public record OAuth(
     return Optional.empty();
   }
 
-  /** Returns whether the provider gives no token without a scope, and clients ask for none. */
+  /** Returns whether the provider requires a scope but none is configured. */
   boolean lacksScope() {
     return scope.isEmpty() && Provider.OKTA.issuer.matcher(issuer).matches();
   }
 
-  /** Returns the option of the JVM without which a broker does not start. */
+  /** Returns the JVM option that allows the JWKS URL. Brokers do not start without it. */
   String jvmOption() {
     return ALLOWED + keys;
   }
 
-  /** Returns the options of a node that opens a listener where clients may use tokens. */
+  /** Returns the token validation properties for a node with an OAuth listener. */
   Map<String, String> validation() {
     Map<String, String> options = new LinkedHashMap<>();
     options.put("sasl.oauthbearer.expected.issuer", issuer);
@@ -134,9 +133,9 @@ public record OAuth(
   }
 
   /**
-   * Returns the options of such a listener.
+   * Returns the properties of a listener that accepts tokens.
    *
-   * @param hasPasswords whether clients may use a password as well
+   * @param hasPasswords whether the listener also accepts SCRAM passwords
    */
   Map<String, String> of(Listener listener, boolean hasPasswords) {
     String prefix = ListenerOption.prefix(listener.name());
@@ -145,24 +144,24 @@ public record OAuth(
     options.put(
         prefix + "sasl.enabled.mechanisms",
         hasPasswords ? "SCRAM-SHA-512," + MECHANISM : MECHANISM);
-    // With options of its own, the module asks for a token of the broker; it never leaves the
-    // broker.
+    // If the login module has options, it needs an unsecured token for the broker. That token never
+    // leaves the broker.
     options.put(
         own + "sasl.jaas.config",
         login(authority.isEmpty() ? "" : " unsecuredLoginStringClaim_sub=\"unused\""));
     options.put(
         own + "sasl.server.callback.handler.class",
         CLASSES + "OAuthBearerValidatorCallbackHandler");
-    // Otherwise an open connection outlives its token.
+    // Without reauthentication, an open connection outlives its token.
     options.put(own + "connections.max.reauth.ms", "3600000");
     return options;
   }
 
   /**
-   * Returns the options by which a client gets tokens as itself. They hold no secret: that of the
-   * client is in its environment.
+   * Returns the client properties for the client credentials flow. The client secret is read from
+   * an environment variable.
    *
-   * @param clientId the id that the provider knows
+   * @param clientId the client id registered with the provider
    */
   public Map<String, String> client(String clientId) {
     Map<String, String> options = new LinkedHashMap<>();

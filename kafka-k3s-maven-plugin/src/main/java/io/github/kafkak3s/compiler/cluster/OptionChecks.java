@@ -17,8 +17,8 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /**
- * Checks the options under {@code config:} against what the release itself defines; Kafka ignores
- * much in silence.
+ * Validates the properties under {@code config:} against the Kafka release's definitions, because
+ * Kafka silently ignores many mistakes.
  */
 record OptionChecks(OptionCatalogue catalogue, Findings findings) {
   private static final Pattern OTHER_MECHANISM =
@@ -48,7 +48,10 @@ record OptionChecks(OptionCatalogue catalogue, Findings findings) {
     }
   }
 
-  /** No field would bring a mechanism that is not supported. */
+  /**
+   * Reports a computed property. Unsupported SASL mechanisms get their own message, because no
+   * field can enable them.
+   */
   private void reportOwned(String name, Option option, String field) {
     Matcher other = OTHER_MECHANISM.matcher(name + "=" + option.text());
     if (other.find()) {

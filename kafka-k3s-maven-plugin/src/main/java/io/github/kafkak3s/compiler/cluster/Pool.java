@@ -8,19 +8,19 @@ import java.util.Map;
 import java.util.Set;
 
 /**
- * Nodes of one kind: one StatefulSet. Its components are what had to be computed; a field that is
- * used as it is written is asked of {@code spec}.
+ * A node pool, which becomes one StatefulSet. The components hold computed values; read fields that
+ * need no computation from {@code spec}.
  *
  * @param name the pool's name in kafka.yaml
- * @param spec what kafka.yaml says about it
- * @param objectName the StatefulSet's name: the cluster's for a pool of the same name, else
- *     {@code cluster-pool}
+ * @param spec the pool as declared in kafka.yaml
+ * @param objectName the StatefulSet name: {@code cluster-pool}, or just the cluster name if the
+ * pool has the same name
  * @param roles the roles of its nodes, in the order of {@link Role}
- * @param nodes its nodes, by ordinal from 0
- * @param storage its disks
+ * @param nodes its Kafka nodes, by ordinal from 0
+ * @param storage its volumes
  * @param replication the replication settings of its nodes
- * @param resources cpu, memory and heap of the Kafka container
- * @param jvmOptions additional options of the JVM, none with a blank
+ * @param resources CPU, memory and heap of the Kafka container
+ * @param jvmOptions additional JVM options, none containing a space
  */
 public record Pool(
     String name,
@@ -34,11 +34,11 @@ public record Pool(
     List<String> jvmOptions) {
 
   /**
-   * CPU and memory, as Kubernetes' canonical quantities by resource name.
+   * The CPU, memory and heap of a Kafka container.
    *
-   * @param requests by resource
-   * @param limits by resource
-   * @param heapMebibytes the JVM's heap
+   * @param requests canonical Kubernetes quantities by resource name
+   * @param limits canonical Kubernetes quantities by resource name
+   * @param heapMebibytes the JVM heap size
    */
   public record Resources(
       Map<String, String> requests, Map<String, String> limits, int heapMebibytes) {}
@@ -48,7 +48,7 @@ public record Pool(
     return pool.equals(cluster) ? cluster : cluster + "-" + pool;
   }
 
-  /** Returns the nodes of pools, in order. */
+  /** Returns the Kafka nodes of the given pools, in order. */
   static List<ClusterNode> nodesOf(List<Pool> pools) {
     List<ClusterNode> nodes = new ArrayList<>();
     for (Pool pool : pools) {
@@ -57,7 +57,7 @@ public record Pool(
     return nodes;
   }
 
-  /** Returns those of them that have a role. */
+  /** Returns the Kafka nodes with the given role, in order. */
   static List<ClusterNode> nodesOf(List<Pool> pools, Role role) {
     return nodesOf(pools.stream().filter(pool -> pool.has(role)).toList());
   }
@@ -67,7 +67,7 @@ public record Pool(
     return objectName + "-config";
   }
 
-  /** Returns whether the pool's nodes have a role. */
+  /** Returns whether the pool's nodes have the given role. */
   public boolean has(Role role) {
     return roles.contains(role);
   }

@@ -24,7 +24,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 
-/** Resolves the node pools: ids, names, addresses, the quorum, and every node's options. */
+/** Resolves the node pools: node ids, names, addresses, the quorum and each node's Kafka config. */
 record PoolResolver(
     KafkaFile file,
     Defaults defaults,
@@ -41,7 +41,6 @@ record PoolResolver(
     }
   }
 
-  /** Returns the host name of a pod. */
   static String host(KafkaFile file, String pod) {
     return String.join(
         ".",
@@ -52,7 +51,10 @@ record PoolResolver(
         file.spec().value(KafkaSpec.CLUSTER_DOMAIN));
   }
 
-  /** Returns the pools that run an image; none, with findings, where a role or an id is missing. */
+  /**
+   * Resolves the pools for the given image. Reports an error and returns no pools if a role or node
+   * id is missing or invalid.
+   */
   List<Pool> resolve(String image) {
     int before = findings.errorCount();
     List<Numbered> numbered = number();

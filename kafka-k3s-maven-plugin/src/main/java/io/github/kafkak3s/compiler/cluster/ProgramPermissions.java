@@ -5,9 +5,8 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * What Kafka Streams and Kafka Connect need for themselves, with exactly-once processing, beside
- * the topics that they read and write for their users. Reading, writing and deleting include
- * describing.
+ * The ACLs that Kafka Streams and Kafka Connect need internally, including for exactly-once
+ * processing. Application topics are not covered. Read, write and delete imply describe.
  */
 final class ProgramPermissions {
   private static final String TOPIC = "topic";
@@ -17,8 +16,8 @@ final class ProgramPermissions {
   private ProgramPermissions() {}
 
   /**
-   * Returns those of a Kafka Streams application. It creates the topics of its stores and
-   * repartitions, and deletes records that it has processed.
+   * Returns the ACLs of a Kafka Streams application, which creates its changelog and repartition
+   * topics and deletes processed records.
    */
   static List<Permission> ofStreams(String applicationId) {
     String own = applicationId + "-*";
@@ -32,8 +31,8 @@ final class ProgramPermissions {
   }
 
   /**
-   * Returns those of the workers of a Kafka Connect cluster (Kafka's documentation, "ACL
-   * requirements" of Kafka Connect).
+   * Returns the ACLs of Kafka Connect workers (see "ACL requirements" in the Kafka Connect
+   * documentation).
    */
   static List<Permission> ofConnect(String groupId) {
     List<Permission> permissions = new ArrayList<>();
@@ -43,14 +42,14 @@ final class ProgramPermissions {
       permissions.add(new Permission("write", TOPIC, topic));
     }
     permissions.add(new Permission("read", GROUP, groupId));
-    // Each sink connector has a group of its own.
+    // Each sink connector has its own consumer group.
     permissions.add(new Permission("read", GROUP, "connect-*"));
     permissions.add(new Permission("write", TRANSACTIONAL_ID, "connect-cluster-" + groupId));
     permissions.add(new Permission("write", TRANSACTIONAL_ID, groupId + "-*"));
     return permissions;
   }
 
-  /** Returns the topics in which the workers of a group keep their state. */
+  /** Returns the internal topics of a Kafka Connect cluster. */
   static List<String> connectTopics(String groupId) {
     return List.of(groupId + "-configs", groupId + "-offsets", groupId + "-status");
   }

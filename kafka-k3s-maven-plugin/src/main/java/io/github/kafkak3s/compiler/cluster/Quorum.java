@@ -12,25 +12,30 @@ import java.util.Set;
 import java.util.stream.Collectors;
 
 /**
- * How nodes find the controllers. New clusters have a static list of voters, the same on every
- * node: it needs no repair by hand after the loss of two of three disks. A running cluster that
- * gets more controllers has a dynamic quorum from then on: the new ones start without a list and
- * join. The old ones keep theirs, without which they find no leader until the quorum is dynamic,
- * also where the new ones are taken back before that; Kafka ignores it afterwards.
+ * The KRaft quorum configuration. New clusters use a static voter list, which needs no manual
+ * repair after losing two of three disks.
  *
- * @param isDynamic whether controllers can join it while it runs
+ * <p>Adding controllers to a running cluster switches it to a dynamic quorum permanently. New
+ * controllers start without a voter list and join. Existing controllers keep their list: they need
+ * it to find a leader until the quorum is dynamic, even if the scale-up is reverted first. Kafka
+ * ignores the list afterwards.
+ *
+ * @param isDynamic whether controllers can join at runtime
  */
 record Quorum(
     List<Voter> controllers, FormedQuorum formed, boolean isDynamic, KafkaRelease release) {
   static final String BOOTSTRAP = "controller.quorum.bootstrap.servers";
   static final String VOTERS = "controller.quorum.voters";
 
-  /** Returns a quorum that is as the running cluster has it. */
+  /** Returns a quorum that is static or dynamic to match the running cluster. */
   static Quorum of(List<Voter> controllers, FormedQuorum formed, KafkaRelease release) {
     return new Quorum(controllers, formed, formed.isDynamic(), release);
   }
 
-  /** Returns the dynamic quorum where the running cluster can get its new controllers so. */
+  /**
+   * Returns a dynamic quorum if controllers are being added and the running cluster supports the
+   * switch; otherwise an unchanged quorum.
+   */
   Quorum grown(String image) {
     Set<String> present = new HashSet<>();
     formed.voters().values().forEach(list -> present.addAll(CommaList.split(list)));
@@ -38,7 +43,7 @@ record Quorum(
     boolean grows = !present.isEmpty()
         && present.size() < wanted.size()
         && wanted.containsAll(present)
-        // Of two voters both are needed.
+        // An even voter count is unsafe: two voters tolerate no failure.
         && wanted.size() % 2 == 1
         && formed.images().contains(image)
         && release.has(Threshold.QUORUM_UPGRADE);
@@ -49,7 +54,7 @@ record Quorum(
     return controllers.stream().map(Voter::toString).collect(Collectors.toSet());
   }
 
-  /** Returns the options by which a pod finds it. */
+  /** Returns the quorum properties for a pod. */
   Map<String, String> options(String pod, boolean isController) {
     Map<String, String> options = new LinkedHashMap<>();
     if (!isDynamic) {

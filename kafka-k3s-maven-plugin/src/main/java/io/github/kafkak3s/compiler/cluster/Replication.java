@@ -8,11 +8,11 @@ import java.util.List;
 import java.util.Map;
 
 /**
- * The effective replication settings of one pool: what {@code config:} says, else derived. Factors
- * are the smaller of three and the number of brokers; min in-sync replicas one less than the factor
- * that they belong to.
+ * The effective replication settings of a pool. Unless set under {@code config:}, replication
+ * factors default to the broker count, at most three, and min in-sync replicas to one less than the
+ * factor.
  *
- * @param settings the settings of default and internal topics
+ * @param settings the settings for default topics and for each internal topic
  */
 public record Replication(List<Setting> settings) {
   static final String DEFAULT_FACTOR = "default.replication.factor";
@@ -26,13 +26,13 @@ public record Replication(List<Setting> settings) {
   private static final int DEFAULT_REPLICATION = 3;
 
   /**
-   * Replication of a kind of topics.
+   * The replication settings for one category of topics.
    *
-   * @param topics which topics, in words
-   * @param internal whether Kafka makes them itself
-   * @param factorOption the option of the factor
+   * @param topics a description of the topics, for messages
+   * @param internal whether these are Kafka's internal topics
+   * @param factorOption the name of the replication factor property
    * @param factor the replication factor
-   * @param minIsrOption the option of the min in-sync replicas
+   * @param minIsrOption the name of the min in-sync replicas property
    * @param minIsr the min in-sync replicas as declared
    */
   public record Setting(
@@ -43,8 +43,8 @@ public record Replication(List<Setting> settings) {
       String minIsrOption,
       int minIsr) {
     /**
-     * Returns how many replicas may be away while acks=all is served; Kafka caps min ISR at the
-     * factor.
+     * Returns how many replicas can be down without blocking acks=all writes. Kafka caps min ISR at
+     * the replication factor.
      */
     int slack() {
       return factor - Math.min(minIsr, factor);
@@ -56,7 +56,8 @@ public record Replication(List<Setting> settings) {
     int defaultFactor = number(config, DEFAULT_FACTOR, derivedFactor);
     int minIsr = number(config, MIN_ISR, minIsrFor(defaultFactor));
     int transactionFactor = number(config, TRANSACTION_FACTOR, derivedFactor);
-    // The offsets share this minimum: with as many replicas no restart would leave them writable.
+    // __consumer_offsets uses the cluster's min ISR, so it needs more replicas than that to stay
+    // writable during a restart.
     int offsetsFactor =
         minIsr < derivedFactor ? derivedFactor : Math.max(derivedFactor, defaultFactor);
     List<Setting> settings = new ArrayList<>();
@@ -89,13 +90,13 @@ public record Replication(List<Setting> settings) {
     return new Replication(List.copyOf(settings));
   }
 
-  /** Returns how many partitions of a topic with default settings a broker holds at least. */
+  /** Returns the replicas per broker, rounded up, of a topic with default settings. */
   int partitionsOfTopic(Map<String, String> config, int brokers) {
     long replicas = (long) number(config, PARTITIONS, 1) * settings.get(0).factor();
     return (int) ((replicas + brokers - 1) / brokers);
   }
 
-  /** Returns the options in the order that they are written. */
+  /** Returns the replication properties in output order. */
   Map<String, String> options() {
     Map<String, String> options = new LinkedHashMap<>();
     Setting defaults = settings.get(0);
@@ -109,7 +110,10 @@ public record Replication(List<Setting> settings) {
     return options;
   }
 
-  /** Of many replicas of a topic of Kafka's own no more must be in sync than of other topics. */
+  /**
+   * Returns the min ISR of an internal topic. A high replication factor does not raise it above the
+   * cluster's min ISR, or 2 if that is higher.
+   */
   private static int ownMinIsr(int factor, int minIsr) {
     return Math.min(minIsrFor(factor), Math.max(DEFAULT_REPLICATION - 1, minIsr));
   }
@@ -119,8 +123,7 @@ public record Replication(List<Setting> settings) {
   }
 
   /**
-   * Returns an option's number; what is not a number is a finding of its own, so here it counts as
-   * absent.
+   * Parses an integer property. Invalid values are reported elsewhere and treated as unset here.
    */
   private static int number(Map<String, String> config, String name, int fallback) {
     try {

@@ -21,13 +21,19 @@ import java.util.regex.Pattern;
 
 /** Resolves a pool's cpu, memory and heap. */
 record ResourceResolver(PoolSpec pool, Findings findings) {
-  /** In MiB; with less, the log cleaner's buffer of 128 MiB makes a broker exit at startup. */
+  /**
+   * The minimum heap in MiB. With less, a broker exits at startup because the log cleaner needs a
+   * 128 MiB buffer.
+   */
   private static final int MIN_HEAP = 256;
 
-  /** In MiB, as in Kafka's operations guide; more memory is better used as page cache. */
+  /**
+   * The maximum default heap in MiB, from Kafka's operations guide. Additional memory is more
+   * useful as page cache.
+   */
   private static final int MAX_HEAP = 6144;
 
-  /** No Kafka process needs so many: 250 is a 250m without its unit. */
+  /** A CPU amount this large indicates a missing unit, such as 250 for 250m. */
   private static final Quantity TOO_MANY_CORES = Quantity.of("100");
 
   private static final String CPU = "cpu";
@@ -70,7 +76,10 @@ record ResourceResolver(PoolSpec pool, Findings findings) {
     return new Resources(canonical(requests), canonical(limits), heap);
   }
 
-  /** Reports sizes in bytes and cpu in hundreds of cores: a unit is missing. */
+  /**
+   * Reports quantities that probably lack a unit: sizes below 1 MiB and CPU amounts of 100 cores or
+   * more.
+   */
   private void rejectMissingUnits() {
     rejectSingleBytes(pool.value(PoolSpec.STORAGE).get(StorageSpec.SIZE));
     for (Map<String, Located<Quantity>> amounts : List.of(
@@ -111,7 +120,10 @@ record ResourceResolver(PoolSpec pool, Findings findings) {
     }
   }
 
-  /** Reports heap sizes among JVM options: the last one wins in the JVM. */
+  /**
+   * Reports heap sizes in {@code jvmOptions}, which would conflict with {@code heap}: the JVM uses
+   * the last value.
+   */
   private void rejectOtherHeaps() {
     for (Located<String> option : pool.value(PoolSpec.JVM_OPTIONS)) {
       if (HEAP_SIZE.matcher(option.value()).matches()) {

@@ -9,12 +9,12 @@ import java.util.List;
 import java.util.Map;
 
 /**
- * The default retention size: Kafka's own default limits the time only, and busy topics fill the
- * disk before.
+ * Computes the default retention size. Kafka's own default only limits retention time, so busy
+ * topics can fill the disk.
  *
- * <p>Four partitions of the maximum size fill 0.8 of a volume; more, where topics have more
- * partitions by default. Few topics grow that large, and a smaller limit would delete their records
- * while the disk is nearly empty.
+ * <p>The limit lets four full partitions use 80% of a volume, or more partitions if topics have
+ * more by default. Few topics grow that large, and a lower limit would delete their records while
+ * the disk is nearly empty.
  */
 public final class Retention {
   private static final String BYTES = "log.retention.bytes";
@@ -22,18 +22,18 @@ public final class Retention {
   private static final int MIN_PARTITIONS = 4;
   private static final long MEBI = 1L << 20;
 
-  /** In MiB; the largest batch must fit into a segment. */
+  /** The minimum segment size in MiB. A segment must hold the largest record batch. */
   private static final long MIN_SEGMENT = 64;
 
   private Retention() {}
 
   /**
-   * Returns the options of a broker; none where kafka.yaml has a retention size, a longer retention
-   * time than Kafka's default, or compaction.
+   * Returns a broker's default retention properties. Returns none if kafka.yaml sets a retention
+   * size, a retention time above Kafka's default, or compaction.
    *
-   * @param config the options in kafka.yaml
+   * @param config the Kafka properties in kafka.yaml
    * @param storage the broker's volumes
-   * @param partitions how many partitions of a topic with default settings the broker has
+   * @param partitions the broker's partition count for a topic with default settings
    */
   static Map<String, String> options(BrokerConfig config, Storage storage, int partitions) {
     Map<String, String> options = new LinkedHashMap<>();
@@ -51,7 +51,7 @@ public final class Retention {
     long ofKafka = Long.parseLong(config.catalogue().defaultOf(SEGMENT)) / MEBI;
     long least = Math.max(MIN_SEGMENT, config.number("message.max.bytes") / MEBI + 1);
     long segment = written > 0 ? written : Math.min(ofKafka, Math.max(least, share / 4));
-    // It keeps its bound and a segment more.
+    // A partition can exceed its retention limit by one segment.
     long kept = Math.max(1, Math.max(share - segment, share / 4));
     options.put(BYTES, Long.toString(kept * MEBI));
     if (segment < ofKafka && !isWritten) {
@@ -66,7 +66,7 @@ public final class Retention {
         || pool.spec().value(PoolSpec.CONFIG).containsKey(BYTES);
   }
 
-  /** Returns a note about the default of a new cluster. */
+  /** Returns a note that explains the derived retention size of a new cluster. */
   public static List<String> notes(Cluster cluster) {
     for (Pool pool : cluster.pools()) {
       String kept = pool.nodes().get(0).options().get(BYTES);

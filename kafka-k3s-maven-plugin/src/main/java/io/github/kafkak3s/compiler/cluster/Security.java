@@ -7,11 +7,11 @@ import java.util.Optional;
 /**
  * TLS, authentication and authorization of a cluster.
  *
- * @param secretName the Secret with the brokers' certificate, its key and the authority
- * @param issuer the issuer that signs it, where the bundle contains a Certificate
+ * @param secretName the Secret with the brokers' certificate, private key and CA
+ * @param issuer the cert-manager issuer, if the bundle contains a Certificate
  * @param authentication how clients authenticate
  * @param oauth the provider whose tokens are accepted
- * @param users the declared users by name
+ * @param users the declared users, sorted by name
  */
 public record Security(
     String secretName,
@@ -20,20 +20,20 @@ public record Security(
     Optional<OAuth> oauth,
     List<User> users) {
   /**
-   * An issuer of cert-manager.
+   * A cert-manager issuer.
    *
-   * @param group its API group, {@code cert-manager.io} unless it is an external issuer
-   * @param kind {@code Issuer} or {@code ClusterIssuer}, or that of an external issuer
-   * @param name its name
+   * @param group the API group, {@code cert-manager.io} unless the issuer is external
+   * @param kind {@code Issuer}, {@code ClusterIssuer} or an external issuer's kind
+   * @param name the issuer's name
    */
   public record Issuer(String group, String kind, String name) {}
 
-  /** Returns whether clients authenticate; then the authorizer is enabled. */
+  /** Returns whether clients authenticate, which also enables the authorizer. */
   public boolean isAuthorized() {
     return authentication != Authentication.NONE;
   }
 
-  /** Returns whether clients may authenticate at a listener with a token. */
+  /** Returns whether the listener accepts OAuth tokens. */
   public boolean acceptsTokens(Listener listener) {
     return oauth.isPresent()
         && (listener.authentication() == Authentication.OAUTH || listener.asksPassword());
@@ -44,14 +44,14 @@ public record Security(
     return authentication == Authentication.SCRAM_SHA_512 && !users.isEmpty();
   }
 
-  /** Returns whether an ACL denies something, or is limited to a host. */
+  /** Returns whether any ACL is a deny rule or is limited to one host. */
   public boolean hasRestrictions() {
     return users.stream()
         .flatMap(user -> user.permissions().stream())
         .anyMatch(User.Permission::isRestricted);
   }
 
-  /** Returns the users that exist. */
+  /** Returns the users that are not marked {@code state: absent}. */
   public List<User> present() {
     return users.stream().filter(user -> !user.isAbsent()).toList();
   }

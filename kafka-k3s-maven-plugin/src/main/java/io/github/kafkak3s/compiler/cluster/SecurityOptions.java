@@ -9,11 +9,11 @@ import java.util.List;
 import java.util.Map;
 
 /**
- * The Kafka options by which nodes recognize each other and their clients. Certificates are PEM
- * files that a config provider reads: the options name them, and contain no secret.
+ * The Kafka properties for TLS, authentication and authorization. They contain no secrets: a config
+ * provider reads the certificates from PEM files.
  */
 public final class SecurityOptions {
-  /** Where the Secret with the certificate is mounted. */
+  /** The mount path of the TLS Secret. */
   public static final String TLS_PATH = "/etc/kafka-k3s-tls";
 
   private static final String PROVIDERS = "config.providers";
@@ -27,7 +27,7 @@ public final class SecurityOptions {
   private SecurityOptions() {}
 
   /**
-   * Returns what a client and a node have in common: the certificate, its key and the authority.
+   * Returns the TLS properties shared by clients and Kafka nodes: certificate, private key and CA.
    */
   public static Map<String, String> certificate() {
     Map<String, String> options = new LinkedHashMap<>();
@@ -44,11 +44,11 @@ public final class SecurityOptions {
   }
 
   /**
-   * Returns the options by which Kafka reads its certificates at each new connection. They stand in
-   * the pod's command, not in its file: that is also read by Kafka's tools and by pods with older
-   * defaults, which cannot load the class.
+   * Returns the properties that make Kafka reload its certificates for each new connection. They
+   * are passed on the command line because the properties file is also read by Kafka's tools and by
+   * pods with older defaults, which cannot load the class.
    *
-   * @param own the listeners with a certificate of their own
+   * @param own the listeners that have their own certificate
    */
   public static Map<String, String> reloading(List<Listener> own) {
     Map<String, String> options = new LinkedHashMap<>();
@@ -71,17 +71,17 @@ public final class SecurityOptions {
     return "${" + PROVIDER + ":" + directory + ":" + name + "}";
   }
 
-  /** Returns where the certificate is mounted that a listener has for itself. */
+  /** Returns the mount path of a listener's own certificate. */
   public static String tlsPath(Listener listener) {
     return TLS_PATH + "-" + listener.portName();
   }
 
   /**
-   * Returns the options of a node.
+   * Returns the security properties of a Kafka node.
    *
-   * @param cluster the cluster's name, which is the subject of the nodes' certificate
+   * @param cluster the cluster name, which is the common name of the nodes' certificate
    * @param listeners all listeners of the cluster
-   * @param open those that the node opens
+   * @param open the listeners that this node opens
    */
   static Map<String, String> of(
       Security security, String cluster, List<Listener> listeners, List<Listener> open) {
@@ -107,7 +107,7 @@ public final class SecurityOptions {
     }
     if (security.isAuthorized()) {
       options.put("authorizer.class.name", AUTHORIZER);
-      // The whole subject: no user name has a '=', so none is mistaken for it.
+      // Use the full subject. User names cannot contain '=', so no user can match this principal.
       boolean isOpen =
           listeners.stream().anyMatch(each -> each.authentication() == Authentication.NONE);
       options.put("super.users", "User:CN=" + cluster + (isOpen ? ";User:ANONYMOUS" : ""));
@@ -115,7 +115,7 @@ public final class SecurityOptions {
     return options;
   }
 
-  /** Adds the providers of the user's own options to ours. */
+  /** Appends the user's {@code config.providers} to the generated TLS provider. */
   static void mergeProviders(Map<String, String> options, Map<String, String> config) {
     String own = config.get(PROVIDERS);
     if (own != null) {

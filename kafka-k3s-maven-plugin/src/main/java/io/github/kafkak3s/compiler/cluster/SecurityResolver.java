@@ -45,10 +45,16 @@ final class SecurityResolver {
   private static final String SUFFIX = "-tls";
   private static final String SEPARATORS = ".-_";
 
-  /** Every name as a regular expression; here it is a prefix, a dot. */
+  /**
+   * A common mistake for "all names". ACL patterns are not regular expressions, so this matches
+   * names that start with a dot.
+   */
   private static final String REGULAR_EXPRESSION = ".*";
 
-  /** Each compares a name with every topic: users of hundreds of unknown ones have another list. */
+  /**
+   * Limits spelling suggestions, because each compares a name with every topic. Hundreds of unknown
+   * names suggest that topics are managed elsewhere.
+   */
   private static final int MAX_HINTS = 100;
 
   private final KafkaSpec spec;
@@ -66,7 +72,10 @@ final class SecurityResolver {
     this.topics = new TreeSet<>(spec.value(KafkaSpec.TOPICS).keySet());
   }
 
-  /** Returns the security of a cluster; nothing where it has none, or with findings. */
+  /**
+   * Returns the cluster's security settings; empty if it has no TLS or the TLS settings are
+   * invalid.
+   */
   Optional<Security> resolve() {
     Located<Authentication> authentication = spec.get(KafkaSpec.AUTHENTICATION);
     if (spec.find(KafkaSpec.TLS).isEmpty() && authentication.value() != Authentication.NONE) {
@@ -91,7 +100,7 @@ final class SecurityResolver {
     return spec.find(KafkaSpec.TLS).flatMap(tls -> security(tls, oauth, users));
   }
 
-  /** Reports a provider that is missing, incomplete, or used by no listener. */
+  /** Resolves the OAuth provider, and reports it if it is missing, incomplete or unused. */
   private Optional<OAuth> oauth() {
     Optional<Located<Authentication>> wanted = Stream.concat(
             spec.value(KafkaSpec.LISTENERS).values().stream()
@@ -186,7 +195,10 @@ final class SecurityResolver {
         issuer.value(TlsSpec.CertManager.GROUP), kind, issuer.value(TlsSpec.CertManager.ISSUER));
   }
 
-  /** A NetworkPolicy that lists namespaces blocks all others. */
+  /**
+   * Reports a user's namespace if it is missing from {@code networkPolicy.clients}, which blocks
+   * all unlisted namespaces.
+   */
   private void rejectBlocked(Located<String> namespace) {
     spec.value(KafkaSpec.NETWORK_POLICY)
         .given(NetworkPolicySpec.CLIENTS)
@@ -272,8 +284,9 @@ final class SecurityResolver {
   }
 
   /**
-   * Programs that create topics: who reads and writes topics that start with its group's name is
-   * Kafka Streams, and Kafka Connect makes those of source connectors.
+   * Reports Kafka Streams and Kafka Connect users that cannot create their topics. A user that
+   * reads and writes topics prefixed with its group name is assumed to be a Streams application.
+   * Connect creates the topics of source connectors.
    */
   private void checkCreation(String name, UserSpec user) {
     boolean mayCreate = user.find(UserSpec.STREAMS).isPresent()
@@ -340,9 +353,9 @@ final class SecurityResolver {
   }
 
   /**
-   * With declared topics, a name that none of them has is a mistake, or a topic of another team. A
-   * prefix may match topics that an application creates itself, as Kafka Streams does: it is a
-   * mistake only where it is similar to that of a declared topic.
+   * Reports ACLs on undeclared topics, which are typos or belong to another team. A prefix can
+   * match topics that an application such as Kafka Streams creates, so it is only reported if it
+   * resembles a declared topic.
    */
   private void checkTopics(List<Located<String>> patterns) {
     for (Located<String> pattern : patterns) {
@@ -377,8 +390,8 @@ final class SecurityResolver {
   }
 
   /**
-   * Returns the pattern that is probably meant by a prefix that no topic has: {@code .*} of a
-   * regular expression also stands for nothing.
+   * Suggests a correction for a prefix that matches no topic. A trailing dot is ignored, because
+   * users often write the regular expression {@code .*}.
    */
   private String hint(String start) {
     Set<String> prefixes = new TreeSet<>(topics);

@@ -16,9 +16,9 @@ import java.util.Set;
 import java.util.stream.Collectors;
 
 /**
- * Reports the topics in which Kafka Connect or a schema registry would lose its state.
+ * Reports topic settings that would make Kafka Connect or a schema registry lose its state.
  *
- * @param defaults the options of a broker
+ * @param defaults the broker config, which supplies topic defaults
  */
 record StateTopicCheck(
     Map<String, Located<TopicSpec>> topics, BrokerConfig defaults, Findings findings) {
@@ -26,7 +26,9 @@ record StateTopicCheck(
   private static final String SCHEMAS = "_schemas";
   private static final String CONFIGS = "configs";
 
-  /** The end of the names of Connect's topics, by Kafka's example and the usual charts. */
+  /**
+   * The suffixes of Connect's internal topics in Kafka's sample config and in common Helm charts.
+   */
   private static final String CONNECT_SUFFIX = "(configs|offsets|status)$";
 
   void check(KafkaSpec spec) {
@@ -47,7 +49,8 @@ record StateTopicCheck(
   }
 
   /**
-   * A name like that of a business topic, {@code door-connect-status}, needs the others beside it.
+   * Returns whether a topic looks like a Connect internal topic. A matching {@code configs} topic
+   * must exist, to exclude business topics such as {@code door-connect-status}.
    */
   private boolean isNamedLikeConnect(String name) {
     String start = name.replaceFirst(CONNECT_SUFFIX, "");

@@ -4,26 +4,26 @@ import java.util.List;
 import java.util.stream.IntStream;
 
 /**
- * The volumes of one pod.
+ * The persistent volumes of one pod.
  *
- * @param size of each volume, a canonical Kubernetes quantity
- * @param storageClass the storage class, always written out
- * @param volumes how many; more than one is JBOD
- * @param directory the log directory on each volume; {@code <id>} stands for the node id, and a dot
- *     for the volume itself
+ * @param size the size of each volume, as a canonical Kubernetes quantity
+ * @param storageClass the storage class, always set explicitly
+ * @param volumes the number of volumes; more than one means JBOD
+ * @param directory the log directory on each volume; {@code <id>} is replaced by the node id, and a
+ * dot means the volume root
  */
 public record Storage(String size, String storageClass, int volumes, String directory) {
   /**
-   * The log directory of new disks: below the mount, never the mount itself, since the
-   * {@code lost+found} of a fresh ext4 volume stops the broker.
+   * The log directory on new volumes. It is a subdirectory because {@code lost+found} in the root
+   * of a new ext4 volume would stop the broker.
    */
   static final String DEFAULT_DIRECTORY = "kraft";
 
   private static final String ROOT = "/var/lib/kafka/";
 
   /**
-   * Returns the names of the claims and of their volumes: {@code data}, or {@code data-0},
-   * {@code data-1} …
+   * Returns the PVC template and volume names: {@code data}, or {@code data-0}, {@code data-1} and
+   * so on.
    */
   public List<String> claimNames() {
     return volumes == 1
@@ -31,7 +31,7 @@ public record Storage(String size, String storageClass, int volumes, String dire
         : IntStream.range(0, volumes).mapToObj(i -> "data-" + i).toList();
   }
 
-  /** Returns where a claim is mounted. */
+  /** Returns the mount path of a PVC. */
   public static String mountPath(String claimName) {
     return ROOT + claimName;
   }
@@ -42,7 +42,7 @@ public record Storage(String size, String storageClass, int volumes, String dire
     return claimNames().stream().map(claim -> mountPath(claim) + below).toList();
   }
 
-  /** Returns whether a volume of this class is on one K3s node and cannot follow its pod. */
+  /** Returns whether volumes of this storage class are bound to one Kubernetes node. */
   public boolean isNodeLocal() {
     return storageClass.equals("local-path");
   }

@@ -11,8 +11,8 @@ import java.util.List;
 import java.util.Map;
 
 /**
- * Checks the topics with tiered storage (KIP-405) as the active controller does, with its own
- * options as their defaults.
+ * Validates tiered storage topics (KIP-405) the way the active controller does, using the
+ * controller's config for defaults.
  */
 record TieredTopics(List<Pool> pools, BrokerConfig controller, Findings findings) {
   private static final String SYSTEM = "remote.log.storage.system.enable";
@@ -21,7 +21,7 @@ record TieredTopics(List<Pool> pools, BrokerConfig controller, Findings findings
   private static final String LOCAL_BYTES = "local.retention.bytes";
   private static final String REJECTED = ": Kafka would reject the topic";
 
-  /** Returns the option that limits what a partition has on a disk. */
+  /** Returns the property that limits a partition's size on local disk. */
   static String limitOfDisk(Map<String, String> config) {
     boolean isLocal = config.containsKey(LOCAL_BYTES) || config.containsKey(LOCAL_MILLIS);
     return isTiered(config) && isLocal ? LOCAL_BYTES : "retention.bytes";
@@ -32,10 +32,10 @@ record TieredTopics(List<Pool> pools, BrokerConfig controller, Findings findings
   }
 
   /**
-   * Reports what Kafka rejects, and what has no effect.
+   * Reports settings that Kafka rejects or ignores.
    *
-   * @param written the topic's options with their places
-   * @param config those that are valid
+   * @param written the topic's properties with their source locations
+   * @param config the topic's valid properties
    */
   void check(String name, Map<String, Option> written, Map<String, String> config) {
     if (!isTiered(config)) {

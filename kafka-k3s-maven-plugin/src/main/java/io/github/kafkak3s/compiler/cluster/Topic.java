@@ -6,11 +6,11 @@ import java.util.Optional;
 /**
  * A declared topic.
  *
- * @param name its name
- * @param isAbsent whether it is to be deleted; then all else is empty
- * @param partitions how many partitions; empty for the cluster's default
- * @param replicationFactor how many replicas; empty for the cluster's default
- * @param config its options, sorted by name, each value as Kafka shows it
+ * @param name the topic name
+ * @param isAbsent whether the topic is to be deleted; the remaining components are then empty
+ * @param partitions the partition count; empty for the cluster's default
+ * @param replicationFactor the replication factor; empty for the cluster's default
+ * @param config the topic config, sorted by name, with values in Kafka's canonical form
  */
 public record Topic(
     String name,

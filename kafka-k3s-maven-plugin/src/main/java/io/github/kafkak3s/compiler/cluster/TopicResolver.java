@@ -26,7 +26,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
 
-/** Resolves the declared topics, and reports what Kafka would reject. */
+/** Resolves the declared topics and reports settings that Kafka would reject. */
 final class TopicResolver {
   private static final String POLICY = "cleanup.policy";
   private static final String MILLIS = "retention.ms";
@@ -37,7 +37,7 @@ final class TopicResolver {
   private final OptionCatalogue catalogue;
   private final Findings findings;
 
-  /** The options of a broker, which are the defaults of topics. */
+  /** The broker config, which supplies topic defaults. */
   private final BrokerConfig defaults;
 
   private final int brokers;
@@ -45,9 +45,9 @@ final class TopicResolver {
   private final TieredTopics tiered;
 
   /**
-   * Makes a resolver.
+   * Creates a resolver.
    *
-   * @param pools the resolved pools, with a broker
+   * @param pools the resolved pools, with at least one broker
    */
   TopicResolver(KafkaSpec cluster, OptionCatalogue catalogue, List<Pool> pools, Findings findings) {
     this.cluster = cluster;
@@ -73,7 +73,10 @@ final class TopicResolver {
     return List.copyOf(topics);
   }
 
-  /** Kafka rejects the second, since its metrics replace '.' with '_'. */
+  /**
+   * Reports topic names that differ only in '.' and '_'. Kafka rejects them because their metric
+   * names would collide.
+   */
   private void rejectCollisions(Map<String, Located<TopicSpec>> specs) {
     Map<String, String> seen = new HashMap<>();
     specs.forEach((name, spec) -> {
@@ -121,12 +124,12 @@ final class TopicResolver {
         config);
   }
 
-  /** Returns a value as Kafka shows it, or nothing with a finding. */
+  /** Returns a value in Kafka's canonical form, or reports an error and returns empty. */
   private Optional<String> value(String name, Option option) {
     OptionStatus status = catalogue.status(OptionKind.TOPIC, name, Map.of());
     if (status.status() != OptionStatus.Status.KNOWN
         && status.status() != OptionStatus.Status.OUTSIDE) {
-      // Topics have every time in milliseconds alone.
+      // Topic-level durations only exist in milliseconds.
       String help = name.matches("log\\..*\\.(hours|minutes)")
           ? catalogue
                   .status(OptionKind.TOPIC, name.replaceFirst("[a-z]+$", "ms"), Map.of())
@@ -186,7 +189,7 @@ final class TopicResolver {
               .formatted(name, factor, option, least),
           "write %s: %s into its config".formatted(option, factor - 1));
     }
-    // With two replicas, one must suffice while the other restarts.
+    // Skip topics with two replicas: they need min ISR 1 to stay writable during a restart.
     if (factor >= 3 && least == 1 && config.containsKey(option)) {
       findings.add(
           MIN_ISR_ONE,

@@ -8,11 +8,11 @@ import java.util.Optional;
 /**
  * A declared user.
  *
- * @param name its name in Kafka
- * @param isAbsent whether it is to be deleted; then it has no permissions and quotas
- * @param permissions its ACLs, in order and without repetition
- * @param quotas its quotas by Kafka's own names, sorted
- * @param namespace the other namespace that needs a copy of its Secret
+ * @param name the user name in Kafka
+ * @param isAbsent whether the user is to be deleted; it then has no permissions or quotas
+ * @param permissions the user's ACLs, in order and without duplicates
+ * @param quotas the user's quotas, sorted by their Kafka names
+ * @param namespace another namespace that needs a copy of the user's Secret
  */
 public record User(
     String name,
@@ -21,12 +21,12 @@ public record User(
     Map<String, Integer> quotas,
     Optional<String> namespace) {
   /**
-   * An ACL, by Kafka's own names.
+   * An ACL entry, using Kafka's names for operations and resources.
    *
-   * @param isDenied whether it denies the operation, rather than allowing it
+   * @param isDenied whether it denies the operation rather than allowing it
    * @param operation such as {@code read}
    * @param resource such as {@code topic} or {@code transactional-id}
-   * @param pattern a name; {@code *} at its end makes it a prefix, alone it means all
+   * @param pattern a resource name, a prefix ending in {@code *}, or {@code *} for all
    * @param host the client's IP address; {@code *} for any
    */
   public record Permission(
@@ -36,21 +36,21 @@ public record User(
       this(false, operation, resource, pattern, "*");
     }
 
-    /** Java's own for records is made at its first call, which takes longer than all others. */
+    /** Overridden for speed: the generated record method is slow to bootstrap on its first call. */
     @Override
     public int hashCode() {
       return (operation + resource + pattern + host).hashCode();
     }
 
-    /** Returns whether it denies something, or is limited to a host. */
+    /** Returns whether this is a deny rule or is limited to one host. */
     boolean isRestricted() {
       return isDenied || !host.equals("*");
     }
   }
 
   /**
-   * Returns the name of the Secret with a user's credentials. A name that Kubernetes does not
-   * accept is escaped, after a dot that no other one has there: {@code _} becomes {@code -5f}.
+   * Returns the name of the Secret with a user's credentials. Names that Kubernetes does not accept
+   * are hex-escaped ({@code _} becomes {@code -5f}) and get a distinct prefix to avoid collisions.
    */
   public static String secretName(String cluster, String user) {
     if (user.matches(UserSpec.KUBERNETES_NAME)) {

@@ -1,5 +1,5 @@
 /**
- * The resolved cluster: everything that kafka.yaml means, all defaults applied, nothing left to
- * decide. Immutable; no YAML and no Kubernetes types.
+ * The resolved cluster model: kafka.yaml with all defaults applied. The types are immutable and
+ * independent of YAML and of the Kubernetes model.
  */
 package io.github.kafkak3s.compiler.cluster;

@@ -9,23 +9,26 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /**
- * The annotation that lists the breaking changes which users have accepted, the last one at the
- * end, by the ids of their rules: {@code KK9505 KK9501}. A change accepts what it adds to the list,
- * so a reviewer sees it in the difference, and a reverted commit accepts nothing.
+ * The annotation that lists accepted breaking changes by rule id, oldest first: {@code KK9505
+ * KK9501}. A commit accepts only the ids that it appends, so reviewers see them in the diff and a
+ * revert accepts nothing.
  */
 public final class AcceptedChanges {
   private static final String KEY = "kafka-k3s/accepted";
 
-  /** A line as the bundle writes it; a reader of YAML could not tell it beside merge markers. */
+  /**
+   * Matches the annotation line. A regular expression also works on files with merge conflict
+   * markers, which a YAML parser rejects.
+   */
   private static final Pattern LINE =
       Pattern.compile("(?m)^ {4}" + KEY + ": \"?(KK[0-9]{4}(?: KK[0-9]{4})*)\"?$");
 
   private AcceptedChanges() {}
 
   /**
-   * Adds the annotation to objects where the API server or {@code check} looks for it.
+   * Adds the annotation to the objects that the admission policy and {@code check} read it from.
    *
-   * @param accepted the list; may be empty
+   * @param accepted the space-separated rule ids; may be empty
    */
   public static void add(String accepted, List<RenderedObject> objects) {
     if (accepted.isEmpty()) {
@@ -40,7 +43,7 @@ public final class AcceptedChanges {
     }
   }
 
-  /** Returns the longest list of an object's text as the bundle writes it; empty without one. */
+  /** Returns the longest accepted list in a manifest's text, or an empty string. */
   public static String read(String text) {
     String longest = "";
     Matcher line = LINE.matcher(text);
@@ -50,17 +53,17 @@ public final class AcceptedChanges {
     return longest;
   }
 
-  /** Returns the list among an object's annotations; empty without one. */
+  /** Returns the accepted list from an object's annotations, or an empty string. */
   public static String of(Map<String, String> annotations) {
     return annotations.getOrDefault(KEY, "");
   }
 
   /**
-   * Returns why the admission policy rejects an update, as the end of a sentence about the
-   * manifests; empty where it does not.
+   * Returns why the admission policy would reject an update, phrased to follow "the manifests";
+   * empty if the update is allowed.
    *
    * @param live the annotations of the object in the cluster
-   * @param committed those of the manifests
+   * @param committed the annotations in the manifest
    */
   public static Optional<String> rejection(
       Map<String, String> live, Map<String, String> committed) {
@@ -77,12 +80,12 @@ public final class AcceptedChanges {
             : "remove " + String.join(", ", removed) + ", with replicas and votes");
   }
 
-  /** Returns a list that continues with another one. */
+  /** Concatenates two accepted lists. */
   public static String join(String first, String then) {
     return (first + " " + then).strip();
   }
 
-  /** Returns what a change from one list to another accepts. */
+  /** Returns the rule ids that {@code after} appends to {@code before}. */
   public static Set<String> between(String before, String after) {
     return after.startsWith(before) && after.length() > before.length()
         ? Set.of(after.substring(before.length()).strip().split(" "))

@@ -16,18 +16,20 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
- * The ValidatingAdmissionPolicy by which the API server rejects what would stop the cluster or
- * delete its records, and the annotations that it compares.
+ * Renders the ValidatingAdmissionPolicy that rejects changes that would stop the cluster or delete
+ * its records, and the annotations that the policy compares.
  */
 final class AdmissionPolicyRenderer {
   private static final String API = "admissionregistration.k8s.io/v1";
   private static final String POLICY = "ValidatingAdmissionPolicy";
   private static final String BINDING = "ValidatingAdmissionPolicyBinding";
 
-  /** The names of the pods that the manifests are for. */
+  /** The annotation that lists the cluster's pod names. */
   static final String PODS = "kafka-k3s/pods";
 
-  /** The kinds whose updates the policy compares. A Job is not among them: it is never updated. */
+  /**
+   * The kinds whose updates the policy checks. Jobs are excluded because they are never updated.
+   */
   private static final Set<String> COMPARED = Set.of(
       "ConfigMap",
       "Deployment",
@@ -38,17 +40,17 @@ final class AdmissionPolicyRenderer {
       "StatefulSet");
 
   /**
-   * The kinds that Argo CD would delete before the API server has rejected the rest of a change. It
-   * then waits until all else is healthy, so others are not among them.
+   * The kinds that Argo CD must prune last, so that the API server can reject the rest of a change
+   * first. The set is minimal because Argo CD then waits until everything else is healthy.
    */
   private static final Set<String> PRUNED_LAST =
       Set.of("PodDisruptionBudget", "Service", "StatefulSet");
 
-  /** The same with the first policy. */
+  /** The kinds pruned last in bundles that have the first version of the policy. */
   private static final Set<String> FIRST_PRUNED_LAST =
       Set.of("ConfigMap", "PodDisruptionBudget", "StatefulSet", POLICY, BINDING);
 
-  /** The variable of the policy with what its own commit accepts. */
+  /** The policy variable that holds the changes accepted in the policy's own commit. */
   private static final String ACCEPTED = "acceptedHere";
 
   private AdmissionPolicyRenderer() {}
@@ -79,12 +81,12 @@ final class AdmissionPolicyRenderer {
         Map.of("policyName", name(cluster), "validationActions", List.of("Deny")));
   }
 
-  /** Returns whether the policy compares an object of a bundle with its successor. */
+  /** Returns whether the policy checks updates to this object. */
   static boolean isCompared(Map<String, Object> object) {
     return YamlTrees.at(object, "metadata", "annotations", PODS) != null;
   }
 
-  /** Adds the annotations to an object of the bundle, after its patches. */
+  /** Adds the policy's annotations to an already patched object. */
   static void annotate(Cluster cluster, Map<String, Object> object) {
     String kind = String.valueOf(object.get("kind"));
     if (COMPARED.contains(kind)) {
@@ -103,7 +105,7 @@ final class AdmissionPolicyRenderer {
     return cluster.pools().stream().anyMatch(pool -> pool.configMapName().equals(name));
   }
 
-  /** Writes into a policy what its commit accepts, so that it admits the deletion of pools. */
+  /** Writes the accepted changes into the policy, so that it allows an accepted pool deletion. */
   static void accept(Map<String, Object> policy, String accepted) {
     if (POLICY.equals(policy.get("kind")) && policy.get("spec") instanceof Map<?, ?> old) {
       Map<String, Object> spec = Annotations.copyOf(old);
@@ -119,8 +121,8 @@ final class AdmissionPolicyRenderer {
   }
 
   /**
-   * Returns the name of both objects. They are in no namespace, and a dot is in no name of a
-   * cluster or namespace: no other cluster has it.
+   * Returns the name of the cluster-scoped policy and binding. It is unique because cluster and
+   * namespace names cannot contain dots.
    */
   private static String name(Cluster cluster) {
     return "kafka-k3s." + cluster.namespace() + "." + cluster.name();
@@ -130,14 +132,15 @@ final class AdmissionPolicyRenderer {
     ObjectMeta metadata = Labels.metadata(cluster, name(cluster));
     metadata.setNamespace(null);
     if (!cluster.defaults().hasFirstPolicy()) {
-      // kubectl delete -k, a removed Application or Kustomization: it stays, and protects the rest.
+      // Keep the policy, and so protect the cluster, after kubectl delete -k or removal of an
+      // Application or Kustomization.
       metadata.setFinalizers(List.of("kafka-k3s/protection"));
       metadata.setAnnotations(Labels.withOwn(NamespaceRenderer.kept(), cluster.annotations()));
     }
     return metadata;
   }
 
-  /** Returns the pattern of the names of claims, which the StatefulSet controller makes. */
+  /** Returns a regular expression for the PVC names that the StatefulSet controller creates. */
   private static String claims(Cluster cluster) {
     return cluster.pools().stream()
         .map(pool ->
@@ -145,7 +148,7 @@ final class AdmissionPolicyRenderer {
         .collect(Collectors.joining("|", "^(", ")-[0-9]+$"));
   }
 
-  /** Returns the objects without which pods do not start or do not find each other. */
+  /** Returns the objects that pods need to start and to find each other. */
   private static String needed(Cluster cluster) {
     List<String> needed = new ArrayList<>();
     for (Pool pool : cluster.pools()) {

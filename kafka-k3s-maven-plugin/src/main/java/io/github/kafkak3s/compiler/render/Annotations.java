@@ -4,13 +4,13 @@ import io.github.kafkak3s.compiler.cluster.Metrics;
 import java.util.LinkedHashMap;
 import java.util.Map;
 
-/** Annotations that objects get after their patches. */
+/** Helpers for adding annotations to rendered objects. */
 final class Annotations {
   private Annotations() {}
 
   /**
-   * Returns what makes Prometheus scrape a port of pods, by its own example configuration; nothing
-   * where a PodMonitor does.
+   * Returns the {@code prometheus.io} scrape annotations for a port; none if the cluster has a
+   * PodMonitor.
    */
   static Map<String, String> scraped(Metrics metrics, int port) {
     Map<String, String> annotations = new LinkedHashMap<>();
@@ -21,7 +21,7 @@ final class Annotations {
     return annotations;
   }
 
-  /** Adds an annotation to an object that has metadata, unless it is there. */
+  /** Adds an annotation unless it is already set or the object has no metadata. */
   static void add(Map<String, Object> object, String key, String value) {
     if (object.get("metadata") instanceof Map<?, ?> old) {
       Map<String, Object> metadata = copyOf(old);
@@ -33,7 +33,7 @@ final class Annotations {
     }
   }
 
-  /** Returns a copy of an object whose keys are texts. */
+  /** Returns a shallow copy of a map with string keys. */
   static Map<String, Object> copyOf(Map<?, ?> map) {
     Map<String, Object> copy = new LinkedHashMap<>();
     for (Map.Entry<?, ?> entry : map.entrySet()) {

@@ -9,9 +9,9 @@ import java.util.List;
 import java.util.Map;
 
 /**
- * Certificates that cert-manager signs, for as long as it and the issuer choose. With older
- * defaults they live for years and are renewed at half of that: nodes use a new one from their next
- * restart on, and ordinary upgrades restart them.
+ * Renders cert-manager Certificates, leaving the lifetime to cert-manager and the issuer. With
+ * older defaults, nodes only load a certificate on restart, so certificates last ten years and are
+ * renewed after five, and routine upgrades pick them up.
  */
 final class CertificateRenderer {
   private static final String LIFETIME = "87600h0m0s";
@@ -19,19 +19,19 @@ final class CertificateRenderer {
 
   private CertificateRenderer() {}
 
-  /** Renders the certificate of all nodes. */
+  /** Renders the certificate shared by all Kafka nodes. */
   static GenericKubernetesResource ofNodes(Cluster cluster, Security security) {
     Map<String, Object> spec = new LinkedHashMap<>();
     spec.put("dnsNames", cluster.hostNames());
     if (!cluster.addresses().isEmpty()) {
       spec.put("ipAddresses", cluster.addresses());
     }
-    // Nodes are clients of each other.
+    // Kafka nodes also connect to each other as clients.
     spec.put("usages", List.of("server auth", "client auth"));
     return render(cluster, security, security.secretName(), cluster.name(), spec);
   }
 
-  /** Renders the certificate by which a user authenticates. */
+  /** Renders a user's client certificate. */
   static GenericKubernetesResource ofUser(Cluster cluster, Security security, String user) {
     Map<String, Object> spec = new LinkedHashMap<>(Map.of("usages", List.of("client auth")));
     return render(cluster, security, User.secretName(cluster.name(), user), user, spec);
@@ -46,7 +46,7 @@ final class CertificateRenderer {
       spec.put("duration", LIFETIME);
       spec.put("renewBefore", RENEWAL);
     }
-    // Kafka reads keys in no other form.
+    // Kafka only reads PKCS#8 keys.
     spec.put("privateKey", Map.of("algorithm", "ECDSA", "encoding", "PKCS8", "size", 256));
     spec.put(
         "issuerRef", Map.of("group", issuer.group(), "kind", issuer.kind(), "name", issuer.name()));

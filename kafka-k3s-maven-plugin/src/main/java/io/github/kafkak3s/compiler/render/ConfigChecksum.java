@@ -15,20 +15,20 @@ import java.util.TreeMap;
 import java.util.TreeSet;
 
 /**
- * The checksum whose change rolls a pool's pods: SHA-256, in hex, over texts that each end with
- * NUL. What differs between the nodes of a pool by nature is left out, so that a further broker
- * rolls no other; what formats a disk is left out as well, since it has no effect on a disk that is
- * formatted, and a pod that waits for its disk reads it again.
+ * The SHA-256 checksum of a pool's config, which triggers a rolling restart when it changes.
+ * Per-node values are excluded so that adding a broker does not restart the others. The format
+ * files are also excluded: formatted disks ignore them, and a pod that is waiting to format rereads
+ * them.
  */
 final class ConfigChecksum {
   private ConfigChecksum() {}
 
   /**
-   * Returns the checksum of what a pool's ConfigMap holds. Where patches have changed its content,
-   * every key and value counts, since it is unknown which of them the nodes share.
+   * Returns the checksum of a pool's ConfigMap. If patches changed the content, all entries are
+   * hashed, because per-node values can no longer be identified.
    *
-   * @param rendered the ConfigMap's tree before its patches
-   * @param patched the ConfigMap's tree after them
+   * @param rendered the ConfigMap before patching
+   * @param patched the ConfigMap after patching
    */
   static String of(
       Cluster cluster, Pool pool, Map<String, Object> rendered, Map<String, Object> patched) {
@@ -60,9 +60,9 @@ final class ConfigChecksum {
   }
 
   /**
-   * Returns what pods see of a ConfigMap, without what they read again by themselves.
+   * Returns a ConfigMap's entries, except those that pods reread without a restart.
    *
-   * @param ofFormat whether the format script counts, as it does with the first defaults
+   * @param ofFormat whether to include the format script, as older defaults do
    */
   private static SortedMap<String, Object> content(Map<String, Object> map, boolean ofFormat) {
     SortedMap<String, Object> content = new TreeMap<>();
@@ -73,7 +73,7 @@ final class ConfigChecksum {
     }
     content.remove(FormatScript.POLICY_KEY);
     content.remove(FormatScript.PROGRAM_KEY);
-    content.remove(InSyncScript.KEY); // Each run of the probe reads it.
+    content.remove(InSyncScript.KEY); // The probe rereads it on every run.
     if (!ofFormat) {
       content.remove(FormatScript.SCRIPT_KEY);
     }
@@ -84,8 +84,8 @@ final class ConfigChecksum {
     Map<String, String> options = new LinkedHashMap<>(node.options());
     options.replace("node.id", "{id}");
     if (options.replace("controller.quorum.bootstrap.servers", "{controllers}") != null) {
-      // A node that runs finds the quorum by any controller; the list of the first ones has no
-      // effect once others have joined.
+      // A running node finds the quorum through any controller. The initial voter list has no
+      // effect once more controllers have joined.
       options.remove("controller.quorum.voters");
     }
     String addresses = options.get("advertised.listeners");

@@ -10,8 +10,8 @@ import java.util.LinkedHashMap;
 import java.util.Map;
 
 /**
- * A pool's ConfigMap: one complete properties file per pod, options of clients where they need
- * some, logging, the format script and its policy, the script of the readiness probe.
+ * Renders a pool's ConfigMap: a complete properties file per pod, client properties if needed, the
+ * logging config, the format script and policy, and the readiness probe script.
  */
 final class ConfigMapRenderer {
   private ConfigMapRenderer() {}
@@ -41,7 +41,7 @@ final class ConfigMapRenderer {
     return map;
   }
 
-  /** Returns any ConfigMap of the cluster. */
+  /** Creates a ConfigMap with the cluster's metadata. */
   static ConfigMap of(Cluster cluster, String name, Map<String, String> data) {
     ConfigMap map = new ConfigMap();
     map.setMetadata(Labels.metadata(cluster, name));
@@ -50,7 +50,8 @@ final class ConfigMapRenderer {
   }
 
   /**
-   * Returns the key of a pod's properties; the pod's name may also be Kubernetes' reference to it.
+   * Returns the ConfigMap key of a pod's properties file. {@code podName} may be a variable
+   * reference such as {@code $(POD_NAME)}.
    */
   static String propertiesKey(String podName) {
     return podName + ".properties";

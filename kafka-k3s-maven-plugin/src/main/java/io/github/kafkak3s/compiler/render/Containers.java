@@ -23,15 +23,15 @@ import java.util.TreeSet;
 import java.util.regex.Pattern;
 
 /**
- * The two containers of a node: {@code format} prepares its disks, {@code kafka} runs. Both call
- * Kafka's own tools; the image's entrypoint, which maps environment variables and refuses read-only
- * configuration, is bypassed.
+ * Renders the two containers of a Kafka pod: {@code format} prepares the disks and {@code kafka}
+ * runs the server. Both call Kafka's scripts directly, because the image's entrypoint maps
+ * environment variables and rejects read-only config.
  *
- * <p>The JVM's settings stand in the command rather than in the container's environment: tools in
- * {@code kubectl exec} would inherit the broker's heap, inside the same memory limit.
+ * <p>JVM settings are in the command instead of the container's environment. Otherwise tools run
+ * with {@code kubectl exec} would inherit the broker's heap size within the same memory limit.
  */
 final class Containers {
-  /** The program that sets variables for one command. */
+  /** The {@code env} binary, used to set variables for the server process only. */
   static final String ENV = "/usr/bin/env";
 
   private static final Pattern OTHER_COLLECTOR =
@@ -39,8 +39,8 @@ final class Containers {
   private static final String LOG_DIR = "LOG_DIR=" + MountPaths.LOGS;
 
   /**
-   * Below the limit of the emptyDir: a pod that passes it is evicted. Kafka's own default is 10 ×
-   * 100 MB.
+   * Keeps GC logs below the emptyDir size limit, which triggers eviction when exceeded. Kafka's
+   * default is 10 × 100 MB.
    */
   private static final String GC_LOG = "KAFKA_GC_LOG_OPTS=-Xlog:gc*:file="
       + MountPaths.LOGS
@@ -112,19 +112,28 @@ final class Containers {
     return arguments;
   }
 
-  /** Kafka's script asks for G1, and a JVM that is asked for two collectors does not start. */
+  /**
+   * Joins the JVM options. If they select another collector, disables the G1 set by Kafka's script,
+   * because the JVM does not start with two.
+   */
   private static String jvmOptions(List<String> options) {
     boolean isOther =
         options.stream().anyMatch(option -> OTHER_COLLECTOR.matcher(option).matches());
     return (isOther ? "-XX:-UseG1GC " : "") + String.join(" ", options);
   }
 
-  /** Returns a container of Kafka's image that Pod Security's level {@code restricted} allows. */
+  /**
+   * Returns a container with the Kafka image that meets the {@code restricted} Pod Security
+   * Standard.
+   */
   static Container ofImage(String name, Cluster cluster) {
     return restricted(name, cluster.image().reference(), cluster);
   }
 
-  /** Returns a container of any image that the same level allows; it is pulled as Kafka's is. */
+  /**
+   * Returns a container that meets the {@code restricted} Pod Security Standard and uses the Kafka
+   * image's pull policy.
+   */
   static Container restricted(String name, String image, Cluster cluster) {
     Container container = new Container();
     container.setName(name);

@@ -6,7 +6,7 @@ import io.fabric8.kubernetes.api.model.policy.v1.PodDisruptionBudgetSpec;
 import io.github.kafkak3s.compiler.cluster.Budget;
 import io.github.kafkak3s.compiler.cluster.Cluster;
 
-/** A PodDisruptionBudget: what a drain may take at a time. */
+/** Renders a PodDisruptionBudget, which limits how many pods a drain may evict at a time. */
 final class DisruptionBudgetRenderer {
   private DisruptionBudgetRenderer() {}
 

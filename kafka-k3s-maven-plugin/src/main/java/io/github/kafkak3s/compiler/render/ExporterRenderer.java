@@ -18,11 +18,11 @@ import java.util.Map;
 import java.util.stream.Collectors;
 
 /**
- * The exporter: an OpenTelemetry Collector that asks the cluster for the state of its partitions
- * and consumers, and answers Prometheus.
+ * Renders the metrics exporter: an OpenTelemetry Collector that queries partition and consumer
+ * group state and serves it to Prometheus.
  */
 final class ExporterRenderer {
-  /** That of Kafka exporters by custom. */
+  /** The conventional port of Kafka exporters. */
   static final int PORT = 9308;
 
   private static final String NAME = "exporter";
@@ -31,9 +31,9 @@ final class ExporterRenderer {
   private static final String GATES = "--feature-gates=-receiver.kafkametricsreceiver.UseFranzGo";
 
   /**
-   * Metrics expire after two and a half collections: the last known state of a lost broker would
-   * hide its loss. So would the client's metadata, which it keeps for 10 minutes by default. With
-   * retries, each offline partition takes 5 s of a collection.
+   * The collector config. Metrics expire after 2.5 collection intervals and client metadata is
+   * refreshed every 30 s instead of every 10 minutes, so stale values do not hide a lost broker.
+   * Retries are off because they cost 5 s per offline partition.
    */
   private static final String CONFIGURATION = """
       exporters:
@@ -61,7 +61,10 @@ final class ExporterRenderer {
             sasl: {version: 1, mechanism: SCRAM-SHA-512, username: %s, password: "${env:%s}"}
       """;
 
-  /** The time until the certificates expire that the brokers present, not those of the Secret. */
+  /**
+   * The receiver that reports the expiry of the certificates that brokers actually serve, which can
+   * differ from the Secret.
+   */
   private static final String CERTIFICATES = """
         tlscheck:
           targets: [%s]
@@ -69,7 +72,7 @@ final class ExporterRenderer {
           initial_delay: 0s
       """;
 
-  /** Labels a metric with the broker that it is about: all of them present one certificate. */
+  /** Labels each certificate metric with its broker, since all brokers share one certificate. */
   private static final String TARGETS = "\n    resource_to_telemetry_conversion: {enabled: true}";
 
   private ExporterRenderer() {}
@@ -79,7 +82,7 @@ final class ExporterRenderer {
     return cluster.name() + "-" + NAME;
   }
 
-  /** Returns what the label {@code kafka_cluster} of every metric says. */
+  /** Returns the value of the {@code kafka_cluster} label on every metric. */
   static String label(Cluster cluster) {
     return cluster.namespace() + "/" + cluster.name();
   }

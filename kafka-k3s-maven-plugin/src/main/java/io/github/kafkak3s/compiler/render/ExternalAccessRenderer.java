@@ -17,8 +17,8 @@ import java.util.Map;
 import java.util.Optional;
 
 /**
- * External access to a listener: a bootstrap Service, one Service for each broker, and the routes
- * of a proxy if there is one.
+ * Renders an external listener's objects: a bootstrap Service, one Service per broker and, for
+ * Traefik, a route.
  */
 final class ExternalAccessRenderer {
   private ExternalAccessRenderer() {}
@@ -33,7 +33,8 @@ final class ExternalAccessRenderer {
     for (ClusterNode broker : cluster.brokers()) {
       Service service = service(cluster, listener, broker.podName(), exposure.portOf(broker.id()));
       service.getSpec().setSelector(Map.of("statefulset.kubernetes.io/pod-name", broker.podName()));
-      // It may lead partitions before it is ready; internal names resolve as early.
+      // A broker can lead partitions before it is ready. The headless Service also publishes it
+      // that early.
       service.getSpec().setPublishNotReadyAddresses(true);
       services.add(service);
     }
@@ -63,7 +64,7 @@ final class ExternalAccessRenderer {
     return of + "-" + listener.portName();
   }
 
-  /** Returns Traefik's route, which hands each connection on as it is. */
+  /** Returns the Traefik TLS passthrough route, or empty for other exposure types. */
   static Optional<GenericKubernetesResource> route(Cluster cluster, Listener listener) {
     Exposure exposure = listener.exposure().orElseThrow();
     if (exposure.type() != ExposureType.TRAEFIK) {

@@ -3,15 +3,15 @@ package io.github.kafkak3s.compiler.render;
 import java.util.Map;
 
 /**
- * Keeps Flux' variable substitution (spec.postBuild) off objects whose text it would change: it
- * replaces <code>${…}</code> by nothing and {@code $$} by {@code $}, without an error.
+ * Disables Flux variable substitution (spec.postBuild) on objects that it would corrupt. Flux
+ * silently replaces <code>${…}</code> with nothing and {@code $$} with {@code $}.
  */
 final class FluxExemption {
   private static final String SUBSTITUTE = "kustomize.toolkit.fluxcd.io/substitute";
 
   private FluxExemption() {}
 
-  /** Adds the annotation where an object's text needs it and does not have it. */
+  /** Adds the opt-out annotation if the object contains text that Flux would substitute. */
   static void exempt(Map<String, Object> object) {
     if (isTouched(object)) {
       Annotations.add(object, SUBSTITUTE, "disabled");

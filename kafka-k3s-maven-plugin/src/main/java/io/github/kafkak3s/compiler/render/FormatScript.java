@@ -13,36 +13,39 @@ import java.util.TreeSet;
 import java.util.stream.Collectors;
 
 /**
- * The script of the init container, {@code format.sh}, with what it reads: the policy, and the
- * program by which controllers find out whether they may format an empty disk. A policy that cannot
- * be read lets no empty controller format. The script is POSIX sh with {@code cp}, {@code grep} and
- * {@code tee}, which both images have.
+ * Renders the init container's {@code format.sh} and its inputs: the format policy and the program
+ * that decides whether a controller may format an empty disk. If the policy is unreadable,
+ * controllers do not format. The script needs only POSIX sh, {@code cp}, {@code grep} and {@code
+ * tee}, which both images have.
  *
- * <p>None of them rolls a pod when it changes: a formatted disk needs none, and a pod that waits
- * for its disk reads them again.
+ * <p>Changing these files does not restart pods: formatted disks do not need them, and a pod that
+ * is waiting to format rereads them.
  */
 final class FormatScript {
   static final String SCRIPT_KEY = "format.sh";
   static final String POLICY_KEY = "format.policy";
 
-  /** The programs of the package {@code node}. */
+  /** The ConfigMap key of the jar with the classes of the {@code node} package. */
   static final String PROGRAM_KEY = "node.jar";
 
   private static final String PROGRAMS = "/io/github/kafkak3s/node/";
 
   private static final String TEMPLATE = Resources.text(FormatScript.class, "format.sh");
 
-  /** What the script of controllers has in addition. */
+  /** The extra script section for controllers. */
   private static final String CONTROLLER =
       Resources.text(FormatScript.class, "format-controller.sh");
 
-  /** That of a cluster whose policy decides alone. */
+  /** The script for clusters in which only the format policy decides. */
   private static final String BY_POLICY = Resources.text(FormatScript.class, "format-by-policy.sh");
 
-  /** That of the first release looks at nothing else on a disk. */
+  /** The script for the oldest defaults, which does not inspect a disk's other contents. */
   private static final String FIRST = Resources.text(FormatScript.class, "format-first.sh");
 
-  /** What a pod with a copy of its files does first. Pods of older defaults name no directory. */
+  /**
+   * The script prologue for pods that keep a copy of their config. Pods with older defaults pass no
+   * copy directory.
+   */
   private static final String RESTARTED = """
       copy=$*
       # The node has restarted: the pod keeps its files, since newer ones may name what it does not mount.
@@ -51,17 +54,20 @@ final class FormatScript {
       fi
       """;
 
-  /** What it does last: options that the tool has rejected are not kept. */
+  /**
+   * The script epilogue that copies the config. It runs last so that a config rejected by the
+   * storage tool is not kept.
+   */
   private static final String COPY = """
       if [ -n "$copy" ]; then
         cp -fLR @config@/* "$copy/"
       fi
       """;
 
-  /** How the script finds the id of the node that it runs for. */
+  /** The shell expression that reads the node id from the properties file. */
   private static final String NODE_ID = "$(grep '^node.id=' \"$config\" | grep -o '[0-9]*$')";
 
-  /** What only nodes with a list of voters have; others join the running quorum. */
+  /** Matches the config of nodes with a static voter list. Other nodes join the running quorum. */
   private static final String LISTS_VOTERS = "^controller.quorum.voters=";
 
   private static final String OBSERVES =
@@ -87,12 +93,12 @@ final class FormatScript {
         .replace("@run-class@", cluster.image().kind().tool("kafka-run-class"))
         .replace("@storage-tool@", cluster.image().kind().tool("kafka-storage"))
         .replace("@cluster-id@", cluster.clusterId())
-        // Empty disks of controllers that cannot elect themselves are always formatted.
+        // Controllers that cannot elect themselves may always format an empty disk.
         .replace("@guarded@", isDynamic ? LISTS_VOTERS : "^process.roles=.*controller")
         .replace("@more@", version + (isDynamic ? OBSERVES : ""));
   }
 
-  /** Returns the further conditions that all disks are formatted. */
+  /** Returns the additional shell conditions that test whether all disks are formatted. */
   private static String formatted(Storage storage) {
     return storage.logDirectories(NODE_ID).stream()
         .map(directory -> " &&\n  [ -f \"" + directory + "/meta.properties\" ]")
@@ -106,18 +112,23 @@ final class FormatScript {
     return cluster.defaults().since(Defaults.Level.THIRD) ? BY_POLICY : FIRST;
   }
 
-  /** Returns whether a program decides whether the nodes of a pool may format an empty disk. */
+  /**
+   * Returns whether the pool's pods run the program that decides if an empty disk may be formatted.
+   */
   static boolean isProgram(Cluster cluster, Pool pool) {
     return cluster.formsItself() && pool.has(Role.CONTROLLER);
   }
 
-  /** Returns the programs in base64. */
+  /** Returns the node jar in base64. */
   static String program(Cluster cluster) {
     String file = cluster.defaults().since(Defaults.Level.SEVENTH) ? PROGRAM_KEY : "node-6.jar";
     return Base64.getEncoder().encodeToString(Resources.bytes(FormatScript.class, PROGRAMS + file));
   }
 
-  /** Returns the policy: whether the cluster may still form, and which pods may format anyway. */
+  /**
+   * Returns the format policy: whether the cluster may still bootstrap, and which pods may reformat
+   * regardless.
+   */
   static String policy(Cluster cluster) {
     KafkaSpec spec = cluster.spec();
     StringBuilder policy = new StringBuilder("bootstrap=" + spec.value(KafkaSpec.BOOTSTRAP) + "\n");

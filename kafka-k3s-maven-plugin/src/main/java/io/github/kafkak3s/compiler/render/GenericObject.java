@@ -9,7 +9,10 @@ import io.github.kafkak3s.core.yaml.YamlReader;
 import io.github.kafkak3s.core.yaml.YamlTrees;
 import java.util.Map;
 
-/** Objects of kinds whose models are no dependency: they would be loaded for one object alone. */
+/**
+ * Creates untyped Kubernetes objects, to avoid depending on and loading a model library for a
+ * single object.
+ */
 final class GenericObject {
   private GenericObject() {}
 
@@ -24,8 +27,8 @@ final class GenericObject {
   }
 
   /**
-   * Makes an object of a kind that an operator brings; where it comes with the same sync, Argo CD
-   * does not know the kind before.
+   * Creates an operator's custom resource. Argo CD skips its dry run, because the CRD may be
+   * installed in the same sync.
    */
   static GenericKubernetesResource ofOperator(
       String apiVersion, String kind, ObjectMeta metadata, Map<String, Object> spec) {
@@ -35,7 +38,7 @@ final class GenericObject {
     return of(apiVersion, kind, metadata, spec);
   }
 
-  /** Reads a spec that is the text of a resource of ours. */
+  /** Parses a spec from one of the plugin's YAML resources. */
   static Map<String, Object> spec(String text) {
     YamlNode spec =
         YamlReader.readOne("spec", text, YamlLimits.LANGUAGE, new Findings()).orElseThrow();

@@ -8,8 +8,8 @@ import java.util.Map;
 import java.util.stream.Collectors;
 
 /**
- * What the program that provisions a cluster needs to let it grow: the controllers, and the
- * replicas of topics that are not declared.
+ * Writes the provisioner's scale-up state: the controllers and the replication factors of
+ * undeclared topics.
  */
 final class GrowthState {
   private static final String JOINS = "controller.quorum.auto.join.enable";
@@ -17,8 +17,8 @@ final class GrowthState {
   private GrowthState() {}
 
   /**
-   * Adds a line for each controller that may have to join, with its address where it does not do so
-   * by itself, and one for each kind of topics.
+   * Appends a line for each controller that may need to join, with its address unless it joins
+   * automatically, and a line for each topic category.
    */
   static void add(Cluster cluster, StringBuilder text) {
     List<ClusterNode> controllers = cluster.hasDynamicQuorum() ? cluster.controllers() : List.of();

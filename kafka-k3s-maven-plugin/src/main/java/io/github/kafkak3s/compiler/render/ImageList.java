@@ -7,7 +7,7 @@ import java.util.Map;
 import java.util.SortedSet;
 import java.util.TreeSet;
 
-/** The images that objects run, for pre-pulling and for sites without a registry. */
+/** Collects the images used by Kubernetes objects, for pre-pulling and air-gapped installs. */
 public final class ImageList {
   private static final List<String> CONTAINERS =
       List.of("containers", "initContainers", "ephemeralContainers");
@@ -17,8 +17,8 @@ public final class ImageList {
   private ImageList() {}
 
   /**
-   * Returns the images of all containers and image volumes in trees of any kind, fully qualified,
-   * sorted and distinct.
+   * Returns the fully qualified images of all containers and image volumes in the objects, sorted
+   * and without duplicates.
    */
   public static List<String> of(Collection<?> trees) {
     ImageList list = new ImageList();
@@ -27,9 +27,9 @@ public final class ImageList {
   }
 
   /**
-   * Returns a reference as a container runtime completes it: {@code nginx} is
-   * {@code docker.io/library/nginx:latest}. The first segment is a registry where it has a dot or a
-   * port, or is {@code localhost}.
+   * Expands an image reference as a container runtime does: {@code nginx} becomes {@code
+   * docker.io/library/nginx:latest}. The first segment is a registry if it has a dot or a port, or
+   * is {@code localhost}.
    */
   static String qualified(String reference) {
     int slash = reference.indexOf('/');

@@ -12,19 +12,19 @@ import java.util.Map;
 import java.util.Optional;
 
 /**
- * The labels of objects and pods, and the selectors over them. Selectors use {@code kafka-k3s/*}
- * only: Kubernetes copies a StatefulSet's selector onto its claims, and Argo CD's label tracking
- * prunes by {@code app.kubernetes.io/instance}.
+ * The labels and selectors of generated objects and pods. Selectors use only {@code kafka-k3s/*}
+ * labels, because Kubernetes copies a StatefulSet's selector to its PVCs and Argo CD's label
+ * tracking prunes by {@code app.kubernetes.io/instance}.
  */
 final class Labels {
   /** The labels of the Namespace. */
   static final Map<String, String> OF_NAMESPACE =
       Map.of("app.kubernetes.io/managed-by", "kafka-k3s");
 
-  /** The pod that provisions the cluster. */
+  /** The label of the provisioner pod. */
   static final String PROVISION = "kafka-k3s/provision";
 
-  /** The pod that tells its metrics. */
+  /** The label of the metrics exporter pod. */
   static final String EXPORTER = "kafka-k3s/exporter";
 
   private static final String CLUSTER = "kafka-k3s/cluster";
@@ -34,7 +34,10 @@ final class Labels {
 
   private Labels() {}
 
-  /** Returns the metadata of a namespaced object: ours, then the user's labels and annotations. */
+  /**
+   * Returns the metadata of a namespaced object, with the generated labels followed by the user's
+   * labels and annotations.
+   */
   static ObjectMeta metadata(Cluster cluster, String name) {
     ObjectMeta metadata = new ObjectMeta();
     metadata.setName(name);
@@ -44,7 +47,7 @@ final class Labels {
     return metadata;
   }
 
-  /** Returns the labels that every object and every pod bears. */
+  /** Returns the labels shared by all objects and pods. */
   static Map<String, String> common(Cluster cluster) {
     Map<String, String> labels = new LinkedHashMap<>();
     labels.put("app.kubernetes.io/name", "kafka");
@@ -65,44 +68,45 @@ final class Labels {
     return withOwn(labels, Located.values(pool.spec().value(PoolSpec.POD_LABELS)));
   }
 
-  /** Returns the labels of a pod beside the nodes; no selector of nodes finds it. */
+  /**
+   * Returns the labels of a provisioner or exporter pod. Kafka node selectors do not match them.
+   */
   static Map<String, String> ofHelper(Cluster cluster, String helper) {
     Map<String, String> labels = common(cluster);
     labels.put(helper, YES);
     return labels;
   }
 
-  /** Returns the selector of exactly such a pod. */
+  /** Returns the selector for a provisioner or exporter pod. */
   static LabelSelector helperSelector(Cluster cluster, String helper) {
     return selector(selecting(cluster, helper, YES));
   }
 
-  /** Returns the labels that all pods of the cluster bear. */
+  /** Returns the labels that select all pods of the cluster. */
   static Map<String, String> selectingAll(Cluster cluster) {
     return Map.of(CLUSTER, cluster.name());
   }
 
-  /** Returns the selector of exactly a pool's pods. */
+  /** Returns the selector for a pool's pods. */
   static LabelSelector poolSelector(Cluster cluster, Pool pool) {
     return selector(selecting(cluster, POOL, pool.name()));
   }
 
   /**
-   * Returns the labels that exactly the nodes with a role bear, over all pools; without a role,
-   * every node.
+   * Returns the labels that select the Kafka nodes with a role, or all Kafka nodes if the role is
+   * empty.
    */
   static Map<String, String> selectingNodes(Cluster cluster, Optional<Role> role) {
     return selecting(cluster, role.isPresent() ? of(role.get()) : NODE, YES);
   }
 
-  /** Returns labels as a selector. */
   static LabelSelector selector(Map<String, String> labels) {
     LabelSelector selector = new LabelSelector();
     selector.setMatchLabels(labels);
     return selector;
   }
 
-  /** Adds the user's entries after ours; ours stay as they are. */
+  /** Adds the user's entries to the generated entries without overriding any. */
   static Map<String, String> withOwn(Map<String, String> ours, Map<String, String> users) {
     for (Map.Entry<String, String> entry : users.entrySet()) {
       ours.putIfAbsent(entry.getKey(), entry.getValue());

@@ -14,12 +14,12 @@ import java.util.List;
 import java.util.Map;
 
 /**
- * The logging configuration: log4j 2 since Kafka 4.0 (KIP-653), log4j 1 before. Everything goes to
- * standard output, where Kubernetes collects it.
+ * The logging configuration: log4j 2 since Kafka 4.0 (KIP-653), log4j 1 before. All logs go to
+ * standard output, where Kubernetes collects them.
  *
- * @param key its key in the pool's ConfigMap
- * @param text its text
- * @param jvmOption what makes the JVM read it, the value of {@code KAFKA_LOG4J_OPTS}
+ * @param key the key in the pool's ConfigMap
+ * @param text the file content
+ * @param jvmOption the value of {@code KAFKA_LOG4J_OPTS} that points the JVM to the file
  */
 record LoggingFile(String key, String text, String jvmOption) {
   private static final String PATTERN = "[%d] %p %m (%c)%n";

@@ -19,7 +19,7 @@ final class MonitoringRenderer {
 
   private MonitoringRenderer() {}
 
-  /** Renders a PodMonitor of all pods of the cluster that have a port for metrics. */
+  /** Renders a PodMonitor for all pods of the cluster that have a metrics port. */
   static GenericKubernetesResource podMonitor(Cluster cluster) {
     Map<String, Object> spec = new LinkedHashMap<>();
     spec.put("selector", Map.of("matchLabels", Labels.selectingAll(cluster)));
@@ -34,7 +34,10 @@ final class MonitoringRenderer {
         API, "PrometheusRule", Labels.metadata(cluster, cluster.name()), groups);
   }
 
-  /** Renders the dashboard, in a file whose name no other cluster's has: Grafana has one folder. */
+  /**
+   * Renders the Grafana dashboard. The file name is unique per cluster because Grafana loads all
+   * dashboards into one folder.
+   */
   static ConfigMap dashboard(Cluster cluster) {
     String file = "kafka-%s-%s.json".formatted(cluster.namespace(), cluster.name());
     ConfigMap map = ConfigMapRenderer.of(

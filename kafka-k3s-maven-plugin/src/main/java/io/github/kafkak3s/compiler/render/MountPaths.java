@@ -1,20 +1,20 @@
 package io.github.kafkak3s.compiler.render;
 
-/** Paths in the containers, for the pod template and for texts that name them. */
+/** Mount paths inside the containers, shared by the pod template and the generated scripts. */
 final class MountPaths {
-  /** The pool's ConfigMap; for Kafka the pod's copy of it. */
+  /** The pool's ConfigMap. The Kafka container mounts the pod's copy here instead. */
   static final String CONFIG = "/etc/kafka-k3s";
 
-  /** Where the init container writes that copy. */
+  /** The directory to which the init container copies the ConfigMap. */
   static final String COPY = "/etc/kafka-k3s-copy";
 
-  /** The program that provisions the cluster. */
+  /** The provisioner's program files. */
   static final String PROGRAM = "/etc/kafka-k3s-program";
 
-  /** The passwords of the users, for that program only. */
+  /** The user passwords, mounted only in the provisioner. */
   static final String PASSWORDS = "/etc/kafka-k3s-passwords";
 
-  /** What Kafka's start scripts and the JVM write: {@code LOG_DIR}. */
+  /** The {@code LOG_DIR} that Kafka's start scripts and the JVM write to. */
   static final String LOGS = "/var/log/kafka";
 
   /** Scratch space: native libraries of the compression codecs, hsperfdata. */

@@ -8,10 +8,10 @@ import java.util.LinkedHashMap;
 import java.util.Map;
 
 /**
- * The Namespace. Neither Argo CD nor Flux may prune it: its deletion takes the claims along, and
- * with them the brokers' data. It names no cluster, since several may hold it. Pod Security
- * {@code restricted} is enforced where the namespace is Kafka's by its name; elsewhere others may
- * have pods in it that would be refused at their next start.
+ * Renders the Namespace. Argo CD and Flux must not prune it, because that would delete the PVCs and
+ * the brokers' data. It has no cluster label, since several clusters may share it. The {@code
+ * restricted} Pod Security level is enforced only if the name suggests a dedicated Kafka namespace;
+ * in a shared namespace it could block other pods at their next start.
  */
 final class NamespaceRenderer {
   private NamespaceRenderer() {}
@@ -34,7 +34,7 @@ final class NamespaceRenderer {
     return namespace;
   }
 
-  /** Returns the annotations by which Argo CD and Flux never delete an object. */
+  /** Returns the annotations that stop Argo CD and Flux from deleting an object. */
   static Map<String, String> kept() {
     Map<String, String> annotations = new LinkedHashMap<>();
     annotations.put("argocd.argoproj.io/sync-options", "Prune=false,Delete=false");

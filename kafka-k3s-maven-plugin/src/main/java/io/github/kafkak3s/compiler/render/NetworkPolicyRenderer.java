@@ -18,10 +18,10 @@ import java.util.Map;
 import java.util.Optional;
 
 /**
- * One NetworkPolicy over all Kafka nodes. It admits them to the inter-broker and controller ports,
- * clients to the client ports, any client to external listeners, Prometheus to the metrics, and the
- * pod that provisions the cluster to the inter-broker port. A second one admits Prometheus to the
- * exporter. Egress is not restricted.
+ * Renders the NetworkPolicies. The Kafka policy opens the inter-broker and controller ports to
+ * Kafka nodes, the client ports to clients, external listeners to everyone, the metrics port to
+ * Prometheus, and the inter-broker port to the provisioner. A second policy opens the exporter to
+ * Prometheus. Egress is not restricted.
  */
 final class NetworkPolicyRenderer {
   private NetworkPolicyRenderer() {}
@@ -37,7 +37,7 @@ final class NetworkPolicyRenderer {
       List<NetworkPolicyPort> ports = new ArrayList<>();
       ports.add(port(cluster.safestFor(Listener.Purpose.BROKERS).port()));
       if (cluster.hasPasswords()) {
-        // There it tries whether a password still works.
+        // The provisioner verifies passwords on the client listener.
         ports.add(port(cluster.safestFor(Listener.Purpose.CLIENTS).port()));
       }
       rules.add(new NetworkPolicyIngressRule(List.of(peer(provision)), ports));
@@ -46,7 +46,8 @@ final class NetworkPolicyRenderer {
         clients(cluster, nodes), ports(cluster, Listener.Purpose.CLIENTS)));
     List<NetworkPolicyPort> external = ports(cluster, Listener.Purpose.EXTERNAL);
     if (!external.isEmpty()) {
-      // Kubernetes hides who they are behind the address of a node, so no peer could name them.
+      // External clients appear with a Kubernetes node's address, so no peer selector can match
+      // them.
       rules.add(new NetworkPolicyIngressRule(List.of(), external));
     }
     cluster
@@ -56,7 +57,7 @@ final class NetworkPolicyRenderer {
     return policy(cluster, cluster.name(), nodes, rules);
   }
 
-  /** Renders who may read what the exporter tells. */
+  /** Renders the policy that controls who may scrape the exporter. */
   static NetworkPolicy ofExporter(Cluster cluster, Metrics metrics) {
     return policy(
         cluster,
@@ -90,7 +91,7 @@ final class NetworkPolicyRenderer {
   private static List<NetworkPolicyPeer> clients(Cluster cluster, LabelSelector nodes) {
     List<NetworkPolicyPeer> clients = peers(cluster.clientNamespaces());
     if (!cluster.clientNamespaces().isEmpty() && cluster.defaults().since(Defaults.Level.FOURTH)) {
-      // Kafka's tools in the pods connect as clients do.
+      // Kafka's command-line tools in the pods connect as clients.
       clients.add(peer(nodes));
     }
     if (!cluster.clientNamespaces().isEmpty() && cluster.hasExporter()) {
@@ -99,7 +100,9 @@ final class NetworkPolicyRenderer {
     return clients;
   }
 
-  /** Returns the pods of these namespaces; where none is named, of all. */
+  /**
+   * Returns peers for all pods in the given namespaces, or in all namespaces if the list is empty.
+   */
   private static List<NetworkPolicyPeer> peers(List<String> namespaces) {
     List<NetworkPolicyPeer> peers = new ArrayList<>();
     if (namespaces.isEmpty()) {

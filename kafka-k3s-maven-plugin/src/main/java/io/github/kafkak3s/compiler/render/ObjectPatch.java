@@ -5,11 +5,11 @@ import io.github.kafkak3s.core.diagnostics.Place;
 import java.util.List;
 
 /**
- * A JSON patch on one rendered object.
+ * A JSON patch for one rendered object.
  *
- * @param place where the target is named
- * @param kind the target's kind, {@code StatefulSet}
+ * @param place the source location of the target name
+ * @param kind the target's kind, such as {@code StatefulSet}
  * @param name the target's {@code metadata.name}
- * @param operations what to do, in order; all or none of it happens
+ * @param operations the operations, applied in order and atomically
  */
 public record ObjectPatch(Place place, String kind, String name, List<PatchOperation> operations) {}

@@ -13,19 +13,19 @@ import java.util.List;
 import java.util.Map;
 
 /**
- * Turns a Kubernetes model object into a tree of maps, lists and scalars, by its fields. The
- * models' fields bear the names of the API, so no mapper is needed; loading one costs more than
- * everything else that {@code generate} does.
+ * Converts a Kubernetes model object to a tree of maps, lists and scalars by reflection. The
+ * model's field names match the API, which avoids a JSON mapper that would take longer to load than
+ * the rest of {@code generate}.
  *
- * <p>What is absent is left out: null, an empty list, an empty map. An object without any field set
- * is a decision and stays: {@code emptyDir: {}} and {@code namespaceSelector: {}} mean something.
+ * <p>Nulls, empty lists and empty maps are omitted. Empty objects are kept, because {@code
+ * emptyDir: {}} and {@code namespaceSelector: {}} are meaningful.
  */
 final class ObjectTree {
   private static final String MORE = "additionalProperties";
 
   private ObjectTree() {}
 
-  /** Returns the tree of an object; a new one, free to change. */
+  /** Returns a new, mutable tree for the object. */
   static Map<String, Object> of(KubernetesResource object) {
     if (object instanceof Volume volume) {
       return ofVolume(volume);
@@ -45,8 +45,8 @@ final class ObjectTree {
   }
 
   /**
-   * Returns the tree of a volume, whose source is of one of thirty kinds. To ask for all its fields
-   * would load a class for each kind, so those that we render are named here.
+   * Converts a volume without reflection, which would load a class for each of about thirty volume
+   * source types.
    */
   private static Map<String, Object> ofVolume(Volume volume) {
     Map<String, Object> tree = new LinkedHashMap<>();
@@ -61,8 +61,8 @@ final class ObjectTree {
   }
 
   /**
-   * Returns the API's name of a model's field: its own, without the underscore that keeps it off
-   * Java's keywords.
+   * Returns a field's API name, without the leading underscore that the model uses to avoid Java
+   * keywords.
    */
   static String jsonName(Field field) {
     String name = field.getName();

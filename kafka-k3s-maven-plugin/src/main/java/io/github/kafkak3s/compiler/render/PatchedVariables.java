@@ -15,23 +15,25 @@ import java.util.Map;
 import java.util.function.Function;
 
 /**
- * The variables that patches give a container whose command, {@code env NAME=…}, sets them too. The
- * command wins: so it adds the variable where that is a list, and the others are reported.
+ * Handles environment variables that a patch adds to a container whose {@code env NAME=…} command
+ * overrides them. List-valued variables are appended to the command's value; all others are
+ * reported.
  *
- * @param addsLists whether the defaults of the bundle add them; with older ones pods would restart
+ * @param addsLists whether to append list-valued variables; false for older defaults, to avoid
+ * restarting pods
  */
 record PatchedVariables(boolean addsLists, Findings findings) {
-  /** The variables that are lists, with what separates their items. */
+  /** The separator of each list-valued variable. */
   private static final Map<String, String> LISTS = Map.of("KAFKA_OPTS", " ", "CLASSPATH", ":");
 
-  /** The fields of kafka.yaml that decide variables of the container {@code kafka}. */
+  /** The kafka.yaml field that controls each variable of the {@code kafka} container. */
   private static final Map<String, String> FIELDS =
       Map.of("KAFKA_OPTS", "jvmOptions", "KAFKA_HEAP_OPTS", "heap", "KAFKA_LOG4J_OPTS", "logging");
 
   /**
-   * Returns the operations by which commands add variables.
+   * Returns the patch operations that append patched variables to container commands.
    *
-   * @param placeOf where a patch names a variable
+   * @param placeOf returns the source location of the patch that sets a variable
    */
   List<PatchOperation> merged(YamlNode object, Function<String, Place> placeOf) {
     List<PatchOperation> operations = new ArrayList<>();

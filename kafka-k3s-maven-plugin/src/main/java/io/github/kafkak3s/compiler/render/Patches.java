@@ -25,7 +25,7 @@ import java.util.Map;
 import java.util.Set;
 import java.util.regex.Pattern;
 
-/** The user's patches during one rendering: which object each is for, and what became of it. */
+/** Applies the user's patches during one rendering and tracks which targets exist. */
 final class Patches {
   private static final List<List<String>> IDENTITY = List.of(
       List.of("apiVersion"),
@@ -33,7 +33,7 @@ final class Patches {
       List.of("metadata", "name"),
       List.of("metadata", "namespace"));
 
-  /** The volume of a pod's copy of its ConfigMap, its path, and the command that fills it. */
+  /** Matches the volume, mount path and command that give a pod its copy of the ConfigMap. */
   private static final Pattern COPY =
       Pattern.compile(Volumes.COPY + "|" + MountPaths.COPY + "|cp .*\\$copy");
 
@@ -48,7 +48,7 @@ final class Patches {
     this.findings = findings;
   }
 
-  /** Returns an object with its patches done, those that fail left out with a finding. */
+  /** Returns the object with its patches applied. A failing patch is reported and skipped. */
   Map<String, Object> applyTo(Map<String, Object> object) {
     String kind = String.valueOf(object.get("kind"));
     String target = target(kind, YamlTrees.at(object, "metadata", "name"));
@@ -82,7 +82,7 @@ final class Patches {
     return COPY.matcher(object.toString()).results().count();
   }
 
-  /** Lets commands add the variables that patches have given their containers. */
+  /** Appends patched environment variables to the container commands that would override them. */
   private Map<String, Object> withVariables(Map<String, Object> object, List<ObjectPatch> done) {
     Place first = done.get(0).place();
     List<PatchOperation> operations = variables.merged(
@@ -100,7 +100,10 @@ final class Patches {
     return target(ProvisionPatch.otherKind(patch.kind(), patch.name()), patch.name());
   }
 
-  /** What one kind alone has does no harm to the other: each operation counts by itself. */
+  /**
+   * Applies a provisioner Job patch to the Deployment or vice versa. Operations are applied
+   * individually, so an operation that fits only one kind does not block the rest.
+   */
   private Map<String, Object> applyTranslated(
       Map<String, Object> object, ObjectPatch patch, boolean isDeployment) {
     Map<String, Object> patched = object;
@@ -123,7 +126,7 @@ final class Patches {
     return patched;
   }
 
-  /** Reports the patches whose target was not among the objects; to be called after the last. */
+  /** Reports patches whose target does not exist. Call this after all objects are patched. */
   void reportWithoutTarget() {
     for (ObjectPatch patch : all) {
       String target = target(patch.kind(), patch.name());
@@ -162,11 +165,14 @@ final class Patches {
         return object;
       }
     }
-    // A map, since it still has a kind.
+    // The result is still a map, because it still has a kind.
     return Annotations.copyOf((Map<?, ?>) YamlTrees.inOrder(document));
   }
 
-  /** Returns a tree as nodes; JSON is YAML, and tells text from numbers. */
+  /**
+   * Converts a tree to YAML nodes via JSON, which is valid YAML and keeps strings distinct from
+   * numbers.
+   */
   private static YamlNode node(Map<String, Object> tree) {
     return YamlReader.readOne("", JsonWriter.write(tree), YamlLimits.MANIFESTS, new Findings())
         .orElseThrow();
@@ -184,7 +190,10 @@ final class Patches {
     }
   }
 
-  /** Refuses what no manifest can hold, null above all; a test may ask for anything. */
+  /**
+   * Rejects added or replaced values that cannot be written to a manifest, such as null. A {@code
+   * test} operation may use any value.
+   */
   private static void refuseUnwritable(PatchOperation operation) throws JsonPatch.Failure {
     if (operation.kind() == Kind.ADD || operation.kind() == Kind.REPLACE) {
       try {

@@ -22,23 +22,20 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.TreeSet;
 
-/** Which K3s nodes a pod may run on. */
+/** Renders the scheduling constraints that select the Kubernetes nodes for a pod. */
 final class Placement {
   static final String TOLERATIONS = "tolerations";
   private static final String NO_EXECUTE = "NoExecute";
 
   private Placement() {}
 
-  /** Gives a pod the fields that kafka.yaml has for it, see {@link PodSpecFields}. */
+  /** Copies the {@link PodSpecFields} from kafka.yaml to a pod. */
   static void passOn(Map<String, Located<Object>> fields, PodSpec pod) {
     Located.values(fields).forEach(pod::setAdditionalProperty);
     pod.setAdditionalProperty(TOLERATIONS, tolerations(fields));
   }
 
-  /**
-   * Returns the zone that the pool is bound to and what keeps its nodes apart; null where there is
-   * neither.
-   */
+  /** Returns the pool's zone affinity and pod anti-affinity, or null if it has neither. */
   static Affinity affinity(Cluster cluster, Pool pool) {
     Optional<String> written = pool.spec().given(PoolSpec.ZONE);
     NodeAffinity zone = written.isPresent() ? inZone(written.get()) : null;
@@ -53,9 +50,9 @@ final class Placement {
   }
 
   /**
-   * Returns ours and the pool's tolerations. A pod whose volume is on its K3s node is not evicted
-   * from a node that is out of reach, since it can run nowhere else. Where the pool has a
-   * toleration of one of these taints, that counts.
+   * Returns the generated tolerations followed by the pool's. A pod with a node-local volume cannot
+   * run elsewhere, so it tolerates an unreachable or not-ready Kubernetes node indefinitely, unless
+   * the pool has its own toleration for that taint.
    */
   static List<Object> tolerations(Pool pool) {
     List<?> own = tolerations(pool.spec().podFields());
@@ -108,9 +105,9 @@ final class Placement {
   }
 
   /**
-   * Returns the roles whose nodes the pool keeps away from. Controllers that are all brokers are
-   * kept apart as such; since a quorum never gets a further controller, no other pool changes this
-   * later.
+   * Returns the roles that need an anti-affinity term. If every controller is also a broker, the
+   * broker term covers both. Adding a pool does not change this, because a static quorum gets no
+   * new controllers.
    */
   private static List<Role> rolesToSpread(Cluster cluster, Pool pool) {
     List<Role> roles = new ArrayList<>(new TreeSet<>(pool.roles()));

@@ -19,7 +19,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 
-/** The templates of pods; they meet Pod Security's level {@code restricted}. */
+/** Renders pod templates that meet the {@code restricted} Pod Security Standard. */
 final class PodTemplateRenderer {
   static final String CHECKSUM = "kafka-k3s/config-sha256";
   private static final String RESTART = "kafka-k3s/restart";
@@ -42,14 +42,15 @@ final class PodTemplateRenderer {
   }
 
   /**
-   * Returns what every pod of the cluster has, and Pod Security's level {@code restricted} asks.
+   * Returns the base pod spec for all pods of the cluster, which meets the {@code restricted} Pod
+   * Security Standard.
    */
   static PodSpec restricted(Cluster cluster) {
     PodSpec spec = new PodSpec();
     spec.setServiceAccountName(ServiceAccountRenderer.name(cluster));
     spec.setAutomountServiceAccountToken(false);
-    // A Service named kafka would otherwise set KAFKA_PORT and the like, which the images take for
-    // Kafka options.
+    // Otherwise a Service named kafka would set KAFKA_PORT and similar variables, which the images
+    // treat as Kafka config.
     spec.setEnableServiceLinks(false);
     spec.setImagePullSecrets(
         cluster.image().pullSecrets().stream().map(LocalObjectReference::new).toList());
@@ -66,9 +67,9 @@ final class PodTemplateRenderer {
   }
 
   /**
-   * Returns the Deployment of a helper's single pod.
+   * Returns a single-replica Deployment for the provisioner or the exporter.
    *
-   * @param helper the label that selects it
+   * @param helper the label that selects its pod
    */
   static Deployment deployment(
       Cluster cluster, String name, String helper, Map<String, String> annotations, PodSpec pod) {

@@ -15,44 +15,47 @@ import io.github.kafkak3s.manifests.nodes.InSyncScript;
 import java.util.List;
 
 /**
- * The probes of a node: connections to the port that opens when the node is of use. A broker opens
- * its replication port once the controllers have unfenced it; a controller opens its port whatever
- * the state of the quorum. A broker among others is ready only when its replicas are in sync.
+ * Renders the probes of a Kafka pod, which connect to a listener port. A broker opens its
+ * replication port once the controllers have unfenced it; a controller opens its port regardless of
+ * quorum state. In a multi-broker cluster, a broker is ready only when its replicas are in sync.
  */
 final class Probes {
-  /** What a slow disk reads: 100 MiB a second. Volumes are read at the same time. */
+  /** The assumed read rate of a slow disk, 100 MiB/s. Multiple volumes are read in parallel. */
   private static final int MEBIBYTES_PER_MINUTE = 6000;
 
-  /** {@code initial.broker.registration.timeout.ms}: a broker that finds no quorum ends itself. */
+  /**
+   * Matches {@code initial.broker.registration.timeout.ms}, after which a broker without a quorum
+   * exits.
+   */
   private static final int MINUTES_TO_REGISTER = 10;
 
-  /** More than a week is a broker that hangs. */
+  /** One week. A broker that needs longer to start is considered hung. */
   private static final int MAX_MINUTES = 10_080;
 
   /**
-   * What a heap must leave of the memory limit, in MiB, where the probe starts a tool of Kafka: 150
-   * for the broker itself and 90 for the tool, both measured. With less, the kernel may kill the
-   * container.
+   * The non-heap memory in MiB needed if the probe runs a Kafka tool: 150 for the broker and 90 for
+   * the tool, both measured. With less, the container may be OOMKilled.
    */
   private static final int BESIDE_HEAP = 256;
 
-  /** On a busy board the JVM of Kafka's tool takes half a minute. */
+  /** The timeout for the Kafka tool, which takes about 30 s on a busy single-board computer. */
   private static final int TOOL_SECONDS = 50;
 
-  /** The file of the agent. */
+  /** The status file that the readiness agent writes. */
   private static final String READINESS = MountPaths.TMP + "/readiness";
 
   private Probes() {}
 
   /**
-   * Waits 15 minutes, or as long as the disk may take: before a broker opens a port it reads what
-   * it wrote last in each partition, after some crashes its whole logs, and finds its quorum.
+   * Returns the startup probe, which waits 15 minutes, or longer for large volumes. Before opening
+   * a port, a broker recovers the tail of each partition, or the whole log after some crashes, and
+   * registers with the quorum.
    */
   static Probe startup(Cluster cluster, Pool pool) {
     int minutes = 15;
     if (cluster.defaults().since(Defaults.Level.THIRD)) {
       long reading = Quantity.of(pool.storage().size()).mebibytes() / MEBIBYTES_PER_MINUTE;
-      // Doubled, so that a volume that grows a little restarts no pod.
+      // Grow in doubling steps, so that a small volume expansion does not restart the pods.
       while (minutes < reading + MINUTES_TO_REGISTER && minutes < MAX_MINUTES) {
         minutes *= 2;
       }
@@ -70,18 +73,18 @@ final class Probes {
       return timed(probe, 5, 10, 3);
     }
     probe.setExec(new ExecAction(List.of("/bin/sh", MountPaths.config(InSyncScript.KEY))));
-    // The kubelet kills the shell alone, so the tool must end before.
+    // On timeout the kubelet kills only the shell, so the tool must time out first.
     return timed(probe, 10, TOOL_SECONDS + 10, 3);
   }
 
-  /** Returns whether an agent in the broker's JVM tells when its replicas are in sync. */
+  /** Returns whether a Java agent in the broker reports when its replicas are in sync. */
   static boolean hasAgent(Cluster cluster, Pool pool) {
     return cluster.defaults().since(Defaults.Level.SIXTH) && waitsForReplicas(cluster, pool);
   }
 
   /**
-   * Returns whether a pod may run {@link #inSyncScript}. With newer defaults, pods that have not
-   * restarted yet still do, and would not be ready without it.
+   * Returns whether the ConfigMap needs {@link #inSyncScript}. After a move to newer defaults, pods
+   * that have not restarted yet still need it to be ready.
    */
   static boolean needsScript(Cluster cluster, Pool pool) {
     return waitsForReplicas(cluster, pool)
@@ -89,7 +92,7 @@ final class Probes {
         && !cluster.defaults().formedSince(Defaults.Level.SIXTH);
   }
 
-  /** Returns the option of the JVM that starts the agent. */
+  /** Returns the JVM option that loads the readiness agent. */
   static String agent() {
     return InSyncProbe.agent(
         MountPaths.CONFIG,
@@ -97,7 +100,7 @@ final class Probes {
         READINESS);
   }
 
-  /** Returns whether the pods are ready when their replicas are in sync. */
+  /** Returns whether the pool's pods are ready only once their replicas are in sync. */
   static boolean waitsForReplicas(Cluster cluster, Pool pool) {
     return cluster.defaults().since(Defaults.Level.FIFTH)
         && pool.has(Role.BROKER)
@@ -110,10 +113,10 @@ final class Probes {
     return limit - pool.resources().heapMebibytes() >= BESIDE_HEAP;
   }
 
-  /** Returns what the readiness probe runs where the pods wait for their replicas. */
+  /** Returns the readiness probe script that checks for in-sync replicas. */
   static String inSyncScript(Cluster cluster) {
     String tool = "timeout " + TOOL_SECONDS + " " + cluster.image().kind().tool("kafka-topics");
-    // The listener that every broker has, also while listeners change.
+    // Use the inter-broker listener, which every broker has even during a listener change.
     boolean isEncrypted = cluster.listenersFor(Listener.Purpose.BROKERS).get(0).isEncrypted();
     String client = " --command-config " + MountPaths.config(ProvisionState.CLIENT_KEY);
     return new InSyncScript(
@@ -121,12 +124,12 @@ final class Probes {
         .text();
   }
 
-  /** Lax: a restart helps a broker that is busy less than waiting does. */
+  /** Returns a lenient liveness probe, because restarting a busy broker is worse than waiting. */
   static Probe liveness(Cluster cluster, Pool pool) {
     return connecting(portName(cluster, pool), 10, 5, 6);
   }
 
-  /** Returns a probe that connects to a port by its name. */
+  /** Returns a TCP probe for a named port. */
   static Probe connecting(
       String port, int periodSeconds, int timeoutSeconds, int failureThreshold) {
     TCPSocketAction connect = new TCPSocketAction();

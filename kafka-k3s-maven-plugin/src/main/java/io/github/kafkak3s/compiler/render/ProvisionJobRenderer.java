@@ -11,17 +11,17 @@ import java.util.List;
 import java.util.Map;
 
 /**
- * The Job that provisions clusters with the first three levels of defaults. Each object is named by
- * its content: a new one takes the place of the old, which the sync prunes.
+ * Renders the provisioning Job used by the first three levels of defaults. Object names end in a
+ * content hash, so a change creates new objects and the sync prunes the old ones.
  */
 final class ProvisionJobRenderer {
-  /** The exit code of the program if a further try would end in the same way. */
+  /** The provisioner's exit code for errors that a retry cannot fix. */
   private static final int IMPOSSIBLE = 2;
 
   private ProvisionJobRenderer() {}
 
   static ConfigMap program(Cluster cluster) {
-    // The old program only allows, and clients on any host.
+    // The old provisioner supports neither deny rules nor host-specific ACLs.
     boolean isRestricted = cluster.security().filter(Security::hasRestrictions).isPresent();
     ConfigMap map =
         ProvisionRenderer.program(cluster, isRestricted ? "provision-5.jar" : "provision-3.jar");
@@ -39,7 +39,7 @@ final class ProvisionJobRenderer {
    * Renders the Job.
    *
    * @param state the name of the ConfigMap with the desired state
-   * @param program the name of the ConfigMap with the program
+   * @param program the name of the ConfigMap with the provisioner jar
    */
   static GenericKubernetesResource job(Cluster cluster, String state, String program) {
     Map<String, Object> disruption = Json.object(

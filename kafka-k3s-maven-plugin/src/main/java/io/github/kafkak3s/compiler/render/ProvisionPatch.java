@@ -8,8 +8,8 @@ import java.util.Map;
 import java.util.Set;
 
 /**
- * A patch on the Job that provisions a cluster, for the Deployment that has replaced it, and the
- * other way round: both have the same pod, in which the Deployment idles after the work.
+ * Translates patches between the provisioning Job and the Deployment that replaced it. The Job's
+ * main container corresponds to the Deployment's init container.
  */
 final class ProvisionPatch {
   private static final Set<String> KINDS = Set.of("Job", "Deployment");
@@ -17,19 +17,19 @@ final class ProvisionPatch {
   private static final String CONTAINER = TEMPLATE + "spec/containers/0";
   private static final String INIT_CONTAINER = TEMPLATE + "spec/initContainers/0";
 
-  /** What only pods of a Job can choose. */
+  /** The restart policy, which only a Job's pods can change. */
   private static final String RESTART = TEMPLATE + "spec/restartPolicy";
 
   private ProvisionPatch() {}
 
-  /** Returns the kind that has the place of another one; the same one for all other objects. */
+  /** Maps the provisioner's Job to Deployment and vice versa. Other objects keep their kind. */
   static String otherKind(String kind, String name) {
     return name.endsWith("-provision") && KINDS.contains(kind)
         ? kind.equals("Job") ? "Deployment" : "Job"
         : kind;
   }
 
-  /** Returns an operation as the other kind needs it; none where it has no such field. */
+  /** Translates an operation for the other kind; empty if that kind has no matching field. */
   static List<PatchOperation> translated(PatchOperation operation, boolean isForDeployment) {
     String path = operation.path();
     boolean isInPod = path.startsWith(TEMPLATE) || path.startsWith("/metadata/");
@@ -41,7 +41,8 @@ final class ProvisionPatch {
     if (operation.value() instanceof Map<?, ?> map
         && path.startsWith(TEMPLATE + "metadata/")
         && path.indexOf('/', (TEMPLATE + "metadata/").length()) < 0) {
-      // Put in place of all labels or annotations, they would remove those that the pod needs.
+      // Add entries individually: replacing all labels or annotations would remove required
+      // entries.
       List<PatchOperation> each = new ArrayList<>();
       map.forEach((key, value) -> each.add(new PatchOperation(
           operation.place(),

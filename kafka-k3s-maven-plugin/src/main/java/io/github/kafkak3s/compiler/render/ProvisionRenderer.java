@@ -19,11 +19,11 @@ import java.util.List;
 import java.util.Map;
 
 /**
- * What applies topics and users to the running cluster: the desired state, the program, and a
- * Deployment that runs it in Kafka's own image.
+ * Renders the provisioner, which applies topics and users to the running cluster: the desired
+ * state, the jar, and a Deployment that runs it in the Kafka image.
  *
- * <p>The program is an init container, and the pod idles afterwards. So every change of the state
- * runs it, also one back to an older state: a completed Job of that state would stay as it is.
+ * <p>The provisioner is an init container, and the pod idles afterwards. It therefore runs on every
+ * state change, including a rollback, for which an already completed Job would not run again.
  */
 final class ProvisionRenderer {
   static final String CONTAINER = "provision";
@@ -41,12 +41,12 @@ final class ProvisionRenderer {
     return cluster.name() + "-provision";
   }
 
-  /** Returns the name of the ConfigMap with a part of the desired state, counted from 0. */
+  /** Returns the name of the ConfigMap for a zero-based part of the desired state. */
   static String stateName(Cluster cluster, int part) {
     return name(cluster) + (part == 0 ? "" : "-" + (part + 1));
   }
 
-  /** Returns the name of the ConfigMap with the program. */
+  /** Returns the name of the ConfigMap with the provisioner jar. */
   static String programName(Cluster cluster) {
     return name(cluster) + "-program";
   }
@@ -82,11 +82,11 @@ final class ProvisionRenderer {
    * Renders the Deployment.
    *
    * @param states the names of the ConfigMaps with the desired state
-   * @param checksum that of all mounted ConfigMaps
+   * @param checksum the checksum of all mounted ConfigMaps
    */
   static Deployment deployment(Cluster cluster, List<String> states, String checksum) {
     Container provision = container(cluster, MountPaths.CONFIG);
-    // A pod reserves the requests of its init containers for as long as it lives.
+    // Keep requests low: a pod reserves its init containers' requests for its whole lifetime.
     provision.setResources(
         Containers.resources(Map.of("cpu", "20m", "memory", "64Mi"), Map.of("memory", "256Mi")));
     Container idle = Containers.ofImage("idle", cluster);
@@ -97,7 +97,8 @@ final class ProvisionRenderer {
     pod.setInitContainers(List.of(provision));
     pod.setContainers(List.of(idle));
     pod.setTerminationGracePeriodSeconds(1L);
-    // The old state must not be applied after the new one; a pod on a dead node blocks no change.
+    // No surge, so the old state is never applied after the new state. Unlike Recreate, a pod on a
+    // dead node does not block the rollout.
     RollingUpdateDeployment update = new RollingUpdateDeployment();
     update.setMaxSurge(new IntOrString(0));
     update.setMaxUnavailable(new IntOrString(1));
@@ -108,13 +109,14 @@ final class ProvisionRenderer {
     spec.setStrategy(new DeploymentStrategy(update, "RollingUpdate"));
     spec.setRevisionHistoryLimit(1);
     if (cluster.hasGrown() || cluster.defaults().since(Defaults.Level.FIFTH)) {
-      // Copying old records may take hours, and a Secret may come late: no failed rollout.
+      // Copying records can take hours and Secrets can arrive late. Neither should fail the
+      // rollout.
       spec.setProgressDeadlineSeconds(MAX_COPY_SECONDS);
     }
     return deployment;
   }
 
-  /** Returns a pod without containers. */
+  /** Returns the provisioner's pod spec, without containers. */
   static PodSpec pod(Cluster cluster, List<String> states, String program) {
     PodSpec spec = PodTemplateRenderer.restricted(cluster);
     Placement.passOn(PodSpecFields.ofProvision(cluster.spec()), spec);
@@ -123,7 +125,7 @@ final class ProvisionRenderer {
   }
 
   /**
-   * Returns the container that runs the program.
+   * Returns the provisioner container.
    *
    * @param state the path of the desired state
    */

@@ -14,7 +14,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 
-/** The files of the program that provisions a cluster: the desired state, and its client. */
+/** Renders the provisioner's input files: the desired state and the client properties. */
 final class ProvisionState {
   static final String STATE_KEY = "cluster.state";
   static final String CLIENT_KEY = "client.properties";
@@ -26,8 +26,8 @@ final class ProvisionState {
   private ProvisionState() {}
 
   /**
-   * Returns the desired state in parts that fit into a ConfigMap: {@code kubectl apply} and Argo CD
-   * copy each object into an annotation of it, and annotations may have 256 KiB.
+   * Splits the desired state across ConfigMaps. {@code kubectl apply} and Argo CD copy each object
+   * into an annotation, and annotations are limited to 256 KiB.
    */
   static List<String> parts(Cluster cluster) {
     List<String> parts = new ArrayList<>();
@@ -43,12 +43,12 @@ final class ProvisionState {
     return parts;
   }
 
-  /** Returns the desired state. */
+  /** Returns the complete desired state as text. */
   static String text(Cluster cluster) {
     StringBuilder text = new StringBuilder(
         "# The desired state of the cluster. Anything that is not listed here is left as it is.\n");
-    // A running cluster of Kafka 4.1 or later takes this from nowhere else. Where pools differ, the
-    // controllers decide.
+    // From Kafka 4.1, a running cluster only picks this up as a dynamic default. If pools differ,
+    // the controllers' value is used.
     String minIsr = cluster.controllers().get(0).options().get(MIN_ISR).strip();
     text.append("default ").append(MIN_ISR).append('=').append(minIsr).append('\n');
     if (cluster.metadataVersion().isPresent()) {
@@ -71,7 +71,7 @@ final class ProvisionState {
     return text.toString();
   }
 
-  /** Returns how users authenticate: {@code mutual-tls}, or the name of a mechanism. */
+  /** Returns the users' authentication method: {@code mutual-tls} or a SASL mechanism name. */
   private static String login(Security security) {
     return security.authentication() == Authentication.OAUTH
         ? "oauthbearer"
@@ -99,7 +99,7 @@ final class ProvisionState {
     text.append('\n');
   }
 
-  /** Returns the properties of a superuser's client, which connects as brokers do. */
+  /** Returns the properties of a superuser client that connects to the inter-broker listener. */
   static String client(Cluster cluster) {
     int port = cluster.safestFor(Listener.Purpose.BROKERS).port();
     List<String> servers = cluster.brokers().stream()
@@ -115,7 +115,7 @@ final class ProvisionState {
     return PropertiesText.write(client);
   }
 
-  /** Returns the bootstrap servers of users. */
+  /** Returns the bootstrap servers for regular clients. */
   static String userServers(Cluster cluster) {
     int port = cluster.safestFor(Listener.Purpose.CLIENTS).port();
     return cluster.bootstrapHost() + ":" + port;

@@ -22,8 +22,8 @@ import java.util.Locale;
 import java.util.Map;
 
 /**
- * Renders a cluster: its objects, the user's patches on them, and what derives from the patched
- * objects.
+ * Renders a cluster's Kubernetes objects, applies the user's patches, and adds checksums and
+ * annotations derived from the patched objects.
  */
 public final class Renderer {
   private static final int HASH = 10;
@@ -38,10 +38,11 @@ public final class Renderer {
   }
 
   /**
-   * Returns the objects of a cluster, one per file; the trees are the caller's.
+   * Returns a cluster's objects, one per file. The caller may modify the trees.
    *
-   * @param patches JSON patches on the objects, in the order that they are done
-   * @param findings takes patches without target (KK0010) and operations that do not apply (KK0011)
+   * @param patches the JSON patches to apply, in order
+   * @param findings receives errors for missing patch targets (KK0010) and failed operations
+   * (KK0011)
    */
   public static List<RenderedObject> render(
       Cluster cluster, List<ObjectPatch> patches, Findings findings) {
@@ -127,8 +128,8 @@ public final class Renderer {
   }
 
   /**
-   * Adds an object to whose name the hash of its patched content is appended, and returns that
-   * name. The file and the patches know it without the hash.
+   * Adds an object with its content hash appended to its name, and returns that name. The file name
+   * and patch targets use the name without the hash.
    */
   private String addByContent(KubernetesResource object) {
     Map<String, Object> tree = new LinkedHashMap<>(patches.applyTo(ObjectTree.of(object)));
@@ -142,7 +143,7 @@ public final class Renderer {
     return named;
   }
 
-  /** Adds a pool's ConfigMap and returns the checksum of what the patches have left of it. */
+  /** Adds a pool's ConfigMap and returns its checksum after patching. */
   private String addConfigMap(Pool pool) {
     Map<String, Object> map = ObjectTree.of(ConfigMapRenderer.render(cluster, pool));
     Map<String, Object> patched = patches.applyTo(map);
@@ -150,7 +151,7 @@ public final class Renderer {
     return ConfigChecksum.of(cluster, pool, map, patched);
   }
 
-  /** Adds an object in a file of its own name. */
+  /** Adds an object in a file named after it. */
   private void add(HasMetadata object) {
     add(object.getMetadata().getName(), object);
   }

@@ -3,7 +3,7 @@ package io.github.kafkak3s.compiler.render;
 import io.fabric8.kubernetes.api.model.ServiceAccount;
 import io.github.kafkak3s.compiler.cluster.Cluster;
 
-/** The ServiceAccount of all nodes: it has no rights, and no token of it is mounted. */
+/** Renders the ServiceAccount for all pods. It has no permissions and its token is not mounted. */
 final class ServiceAccountRenderer {
   private ServiceAccountRenderer() {}
 

@@ -11,13 +11,13 @@ import io.github.kafkak3s.core.kafka.Role;
 import java.util.List;
 import java.util.Optional;
 
-/** The Services: a headless one that names every node, and one that clients start from. */
+/** Renders the headless Service for per-pod DNS names and the bootstrap Service for clients. */
 final class ServiceRenderer {
   private ServiceRenderer() {}
 
   /**
-   * Renders the Service behind the nodes' DNS names. It publishes nodes that are not ready, since
-   * no node becomes ready before it has found a majority of the others.
+   * Renders the headless Service. It publishes unready pods, because a Kafka node only becomes
+   * ready after reaching a majority of the controllers.
    */
   static Service renderHeadless(Cluster cluster) {
     ServiceSpec spec = new ServiceSpec();
@@ -29,7 +29,7 @@ final class ServiceRenderer {
     return service(cluster, headlessName(cluster), spec);
   }
 
-  /** Renders the Service that clients find their first broker by: client listeners only. */
+  /** Renders the bootstrap Service, which exposes only the client listeners. */
   static Service renderBootstrap(Cluster cluster) {
     ServiceSpec spec = new ServiceSpec();
     spec.setType("ClusterIP");
@@ -39,8 +39,8 @@ final class ServiceRenderer {
   }
 
   /**
-   * Selects every broker. One that still copies partitions serves clients; where all do, as after a
-   * power failure, new clients would find none otherwise.
+   * Selects all brokers, including unready brokers that are catching up but can serve clients.
+   * Otherwise new clients would find no broker after a full outage.
    */
   static void selectBrokers(Cluster cluster, ServiceSpec spec) {
     spec.setSelector(Labels.selectingNodes(cluster, Optional.of(Role.BROKER)));

@@ -8,20 +8,21 @@ import io.fabric8.kubernetes.api.model.apps.StatefulSetUpdateStrategy;
 import io.github.kafkak3s.compiler.cluster.Cluster;
 import io.github.kafkak3s.compiler.cluster.Pool;
 
-/** A pool's StatefulSet. */
+/** Renders a pool's StatefulSet. */
 final class StatefulSetRenderer {
   private StatefulSetRenderer() {}
 
   /**
    * Renders the StatefulSet of a pool.
    *
-   * @param configChecksum what the pods' configuration sums up to; a change rolls them
+   * @param configChecksum the checksum of the pods' config; a change triggers a rolling restart
    */
   static StatefulSet render(Cluster cluster, Pool pool, String configChecksum) {
     StatefulSetSpec spec = new StatefulSetSpec();
     spec.setServiceName(ServiceRenderer.headlessName(cluster));
     spec.setReplicas(pool.nodes().size());
-    // With OrderedReady, the first would wait forever for a majority that is not created.
+    // With OrderedReady, the first pod would wait forever for a quorum whose other pods do not
+    // exist yet.
     spec.setPodManagementPolicy("Parallel");
     RollingUpdateStatefulSetStrategy all = new RollingUpdateStatefulSetStrategy();
     all.setPartition(0);
@@ -40,8 +41,8 @@ final class StatefulSetRenderer {
   }
 
   /**
-   * Returns how long a ready pod holds back the next one. Where it is ready before its replicas are
-   * in sync, that is their time; in a cluster that grows, that of topics to get their replicas.
+   * Returns the pause between pod restarts. It is longer if readiness does not wait for in-sync
+   * replicas, or if topics are getting new replicas after a scale-up.
    */
   private static int minReadySeconds(Cluster cluster, Pool pool) {
     return Probes.waitsForReplicas(cluster, pool) && !cluster.hasGrown() ? 10 : 30;

@@ -6,8 +6,8 @@ import java.util.Map;
 import java.util.Set;
 
 /**
- * Takes the pods from the objects of a stopped cluster, after their patches. All else stays as it
- * is, so that the cluster starts again as it was.
+ * Scales the workloads of a stopped cluster to zero, after patching. Everything else is kept so
+ * that the cluster restarts unchanged.
  */
 final class StoppedPods {
   private static final String SPEC = "spec";
@@ -26,7 +26,7 @@ final class StoppedPods {
       Annotations.add(object, Workload.STOPPED, String.valueOf(replicas));
       spec.put(REPLICAS, 0);
     } else if ("PrometheusRule".equals(object.get("kind"))) {
-      // They would report all night that no broker responds.
+      // Remove the alerts, which would fire for as long as the cluster is stopped.
       spec.put("groups", List.of());
     }
     object.put(SPEC, spec);

@@ -26,12 +26,12 @@ import java.util.List;
 import java.util.Map;
 
 /**
- * What is mounted into both containers: the configuration, the claims, and two bounded scratch
- * directories, since the root file system is read-only. Neither image's tools write anywhere else.
+ * Renders pod volumes and mounts. Kafka pods get the config, the PVCs and two size-limited scratch
+ * directories. The root file system is read-only; neither image's tools write anywhere else.
  *
- * <p>Kafka reads a copy of the ConfigMap that its pod keeps: the ConfigMap changes at once, and may
- * then name what a pod that has not restarted yet does not mount. The init container reads the
- * ConfigMap itself, so a pod that it fails in starts with the corrected one.
+ * <p>Kafka reads a per-pod copy of the ConfigMap, because an updated ConfigMap can refer to mounts
+ * that a pod lacks until it restarts. The init container reads the ConfigMap directly, so a pod
+ * that fails there picks up a corrected config.
  */
 final class Volumes {
   static final String COPY = "config-copy";
@@ -45,7 +45,7 @@ final class Volumes {
 
   private Volumes() {}
 
-  /** Returns the volumes of the pod template; the claims' volumes are the StatefulSet's own. */
+  /** Returns the volumes of the pod template. The StatefulSet adds the PVC volumes. */
   static List<Volume> volumes(Cluster cluster, Pool pool) {
     List<Volume> volumes = new ArrayList<>();
     volumes.add(configMap(CONFIG, pool.configMapName()));
@@ -57,7 +57,7 @@ final class Volumes {
       volumes.add(volume(TLS + "-" + listener.portName(), "secret", Map.of("secretName", secret)));
     }
     if (hasCopy(cluster)) {
-      // Last, since patches count the others. A ConfigMap holds 1 MiB at most.
+      // Added last so that the list indexes in patches stay valid. A ConfigMap holds at most 1 MiB.
       volumes.add(scratch(COPY, "16Mi"));
     }
     return volumes;
@@ -104,8 +104,8 @@ final class Volumes {
   }
 
   /**
-   * Returns the volumes of the pod that provisions the cluster: ConfigMaps, by name, a scratch
-   * directory, and its credentials.
+   * Returns the provisioner's volumes: the named ConfigMaps, a scratch directory and its
+   * credentials.
    */
   static List<Volume> ofProvision(Cluster cluster, List<String> states, String program) {
     List<Volume> volumes = new ArrayList<>();
@@ -119,7 +119,7 @@ final class Volumes {
     return volumes;
   }
 
-  /** Puts the parts of the desired state side by side. */
+  /** Returns a projected volume that combines the parts of the desired state. */
   private static Volume state(List<String> parts) {
     List<Map<String, Object>> sources = new ArrayList<>();
     for (String part : parts) {
@@ -148,8 +148,8 @@ final class Volumes {
   }
 
   /**
-   * Returns the CA certificate for the exporter, and its own certificate if it authenticates by
-   * one.
+   * Returns the exporter's TLS volume: the CA certificate and, for mutual TLS, its client
+   * certificate.
    */
   static List<Volume> ofExporter(Cluster cluster) {
     if (cluster.security().isEmpty()) {
@@ -175,7 +175,7 @@ final class Volumes {
     return volume(TLS, "secret", Map.of("secretName", security.secretName()));
   }
 
-  /** Puts the passwords of all users side by side, each in a file of the user's name. */
+  /** Returns a projected volume with one password file per user. */
   private static Volume passwords(Cluster cluster) {
     List<Map<String, Object>> sources = new ArrayList<>();
     for (User user : cluster.security().orElseThrow().present()) {
@@ -187,7 +187,7 @@ final class Volumes {
     return volume(PASSWORDS, "projected", Map.of("sources", sources));
   }
 
-  /** Makes a volume without the model of its source, which would be loaded for it alone. */
+  /** Creates a volume with an untyped source, to avoid loading the source's model class. */
   private static Volume volume(String name, String kind, Map<String, Object> source) {
     Volume volume = new Volume();
     volume.setName(name);
@@ -211,15 +211,15 @@ final class Volumes {
   }
 
   /**
-   * Returns the claim templates in the full form that the API server stores, so that no diff engine
-   * sees a change.
+   * Returns the PVC templates with all API server defaults filled in, so that GitOps tools show no
+   * drift.
    */
   static List<PersistentVolumeClaim> claims(Cluster cluster, Pool pool) {
     List<PersistentVolumeClaim> claims = new ArrayList<>();
     for (String name : pool.storage().claimNames()) {
       PersistentVolumeClaim claim = claim(name, pool.storage());
       if (cluster.defaults().since(Defaults.Level.FOURTH)) {
-        // kubectl apply compares the list as a whole.
+        // Include the default status, because kubectl apply compares the list as a whole.
         PersistentVolumeClaimStatus status = new PersistentVolumeClaimStatus();
         status.setPhase("Pending");
         claim.setStatus(status);

@@ -1,6 +1,5 @@
 /**
- * The resolved cluster as Kubernetes objects: one renderer per kind, pure, resource in and objects
- * out; then the user's JSON patches, and the plain trees that the bundle writes. Reads no file and
- * writes none.
+ * Renders a resolved cluster as Kubernetes objects, with one side-effect-free renderer per kind,
+ * then applies the user's JSON patches. The result is plain trees; no files are read or written.
  */
 package io.github.kafkak3s.compiler.render;

@@ -21,20 +21,20 @@ import java.util.Optional;
 import java.util.Set;
 import javax.security.auth.x500.X500Principal;
 
-/** Makes the Secrets of one cluster. */
+/** Generates the Secret manifests of one cluster. */
 final class ClusterSecrets {
   static final String CA = "ca.crt";
   static final String CERTIFICATE = "tls.crt";
   static final String KEY = "tls.key";
   private static final String TLS = "kubernetes.io/tls";
 
-  /** Where an application mounts the authority of cert-manager, whose certificate is not here. */
+  /** The path at which applications mount the CA certificate when cert-manager issues it. */
   private static final String MOUNTED_CA = "/etc/kafka-ca/ca.crt";
 
   private final Cluster cluster;
   private final Security security;
 
-  /** Takes a cluster with {@code tls}. */
+  /** Creates a generator for a cluster that has {@code tls} enabled. */
   ClusterSecrets(Cluster cluster) {
     this.cluster = cluster;
     this.security = cluster.security().orElseThrow();
@@ -44,14 +44,14 @@ final class ClusterSecrets {
     return cluster.name();
   }
 
-  /** Returns whether the brokers' certificate is issued here, not by cert-manager. */
+  /** Returns whether the plugin, rather than cert-manager, issues the brokers' certificate. */
   boolean needsAuthority() {
     return security.issuer().isEmpty();
   }
 
   /**
-   * Returns the name of the Secret with the authority and its key. Issuers of cert-manager take it
-   * as it is. It is made before all others.
+   * Returns the name of the Secret with the CA certificate and key. It is created first, and a
+   * cert-manager issuer can use it unchanged.
    */
   String authorityName() {
     return cluster.name() + "-ca";
@@ -62,28 +62,28 @@ final class ClusterSecrets {
     return security.secretName();
   }
 
-  /** Returns the command that prints those of them that the running cluster has. */
+  /** Returns the kubectl command that exports these Secrets from the running cluster. */
   String kubectlGet() {
     Set<String> names = new LinkedHashSet<>();
     if (needsAuthority()) {
       names.add(authorityName());
     }
-    // Every cluster with TLS has it: an answer without any Secret is that of another cluster.
+    // Every TLS cluster has this Secret, so an empty result means the wrong kubectl context.
     names.add(nodesName());
     names.addAll(names());
     return "kubectl -n %s get secret --ignore-not-found -o yaml %s"
         .formatted(cluster.namespace(), String.join(" ", names));
   }
 
-  /** Makes the authority's own Secret. */
+  /** Returns the manifest of the CA Secret. */
   String manifest(Authority authority) throws GeneralSecurityException {
     return secret(authorityName(), TLS, pair(authority.identity()));
   }
 
   /**
-   * Reads the authority's own Secret.
+   * Reads the CA from its Secret.
    *
-   * @param text as it is made here, or as the cluster returns it
+   * @param text a generated manifest or kubectl output
    */
   Authority authority(String text) throws GeneralSecurityException {
     Optional<String> certificate = SecretManifest.read(text, CERTIFICATE);
@@ -95,7 +95,7 @@ final class ClusterSecrets {
     return Authority.read(certificate.get(), key.get());
   }
 
-  /** Returns the names of the other Secrets, in the order in which they are to be listed. */
+  /** Returns the names of all Secrets except the CA, in display order. */
   List<String> names() {
     List<String> names = new ArrayList<>();
     if (needsAuthority()) {
@@ -104,20 +104,20 @@ final class ClusterSecrets {
     if (security.authentication() == Authentication.NONE) {
       names.add(clientName());
     }
-    // With mutual-tls, cert-manager makes those of users.
+    // With mutual-tls and cert-manager, cert-manager issues the user Secrets.
     if (needsAuthority() || security.authentication() != Authentication.MUTUAL_TLS) {
       security.present().forEach(user -> names.add(User.secretName(cluster.name(), user.name())));
     }
     return names;
   }
 
-  /** Returns whether a Secret is that of a user with a password. */
+  /** Returns whether the named Secret holds a user's password. */
   boolean hasPassword(String name) {
     return security.authentication() == Authentication.SCRAM_SHA_512
         && !name.equals(security.secretName());
   }
 
-  /** Returns the namespaces that need a copy of a user's Secret, by the name of that. */
+  /** Returns the namespace that needs a copy of each user Secret, by Secret name. */
   Map<String, String> copies() {
     Map<String, String> copies = new LinkedHashMap<>();
     for (User user : security.present()) {
@@ -129,18 +129,18 @@ final class ClusterSecrets {
     return copies;
   }
 
-  /** Returns the name of the Secret of clients that do not authenticate. */
+  /** Returns the name of the Secret for unauthenticated clients. */
   String clientName() {
     return cluster.name() + "-client";
   }
 
   /**
-   * Makes a Secret.
+   * Generates a Secret manifest.
    *
-   * @param name one of the names
-   * @param authority what signs its certificates; empty where cert-manager does
-   * @param ownPassword the password that a user is to have; empty for a random one
-   * @return its manifest
+   * @param name a name from {@link #names}
+   * @param authority the CA that signs its certificates; empty if cert-manager does
+   * @param ownPassword the user's password; empty to generate a random password
+   * @return the manifest
    */
   String manifest(String name, Optional<Authority> authority, Optional<String> ownPassword)
       throws GeneralSecurityException {
@@ -184,7 +184,7 @@ final class ClusterSecrets {
         Map<String, String> options = new LinkedHashMap<>(client);
         options.put("bootstrap.servers", exposure.host() + ":" + exposure.port());
         if (exposure.certificate().isPresent()) {
-          // The client's own authorities have signed it.
+          // This listener's certificate is signed by a CA in the client's default truststore.
           options.keySet().removeIf(option -> option.startsWith("ssl.truststore."));
         }
         data.putAll(new ClientOptions(options).files(listener.portName()));
@@ -193,7 +193,7 @@ final class ClusterSecrets {
     return secret(name, type, data);
   }
 
-  /** Adds a file for tokens where users also have a password. */
+  /** Adds OAuth client files for users that also have a password. */
   private void addTokenClient(String user, Map<String, String> client, Map<String, String> data) {
     cluster.listenersFor(Listener.Purpose.CLIENTS).stream()
         .filter(security::acceptsTokens)

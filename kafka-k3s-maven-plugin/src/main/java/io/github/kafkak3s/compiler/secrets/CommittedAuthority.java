@@ -17,19 +17,19 @@ import java.util.List;
 import java.util.Set;
 
 /**
- * What Git has of a cluster's certificate authority: a cluster has one, however many computers its
- * Secrets are made on.
+ * The state of a cluster's CA in Git. It prevents a second CA from being created when Secrets are
+ * generated on several machines.
  *
- * @param file its public certificate, beside the manifests; need not exist
- * @param isInUse whether the cluster has Secrets already, by what is committed
- * @param isNew whether the user says that it has none
+ * @param file the public CA certificate next to the manifests; may not exist
+ * @param isInUse whether the committed files show that the cluster already has Secrets
+ * @param isNew whether the user declared that the cluster has no Secrets yet
  */
 public record CommittedAuthority(Path file, boolean isInUse, boolean isNew) {
   /**
-   * Reads what is committed. A cluster older than the certificate's file is known by
-   * {@code bootstrap: false}, or by an encrypted Secret in Git.
+   * Reads the committed state. For clusters that predate the certificate file, {@code bootstrap:
+   * false} or an encrypted Secret in Git shows that a CA exists.
    *
-   * @param bundle its manifests
+   * @param bundle the cluster's manifests
    * @param output the directory of the bundles
    */
   public static CommittedAuthority of(Cluster cluster, Bundle bundle, Path output) {
@@ -40,7 +40,10 @@ public record CommittedAuthority(Path file, boolean isInUse, boolean isNew) {
         false);
   }
 
-  /** With {@code plaintext: used}, or on disks of another installation, TLS is new. */
+  /**
+   * Returns whether the cluster already ran with TLS. With {@code plaintext: used} or reused
+   * volumes, TLS is only being introduced.
+   */
   private static boolean hasFormedWithTls(KafkaSpec spec) {
     return !spec.value(KafkaSpec.BOOTSTRAP)
         && spec.existingLogDir().isEmpty()
@@ -58,22 +61,24 @@ public record CommittedAuthority(Path file, boolean isInUse, boolean isNew) {
             .anyMatch(source -> names.contains(source.name()));
   }
 
-  /** Returns this for a cluster that has no Secrets in spite of what is committed. */
+  /**
+   * Returns a copy that treats the cluster as having no Secrets, regardless of the committed files.
+   */
   public CommittedAuthority ofNewSecrets() {
     return new CommittedAuthority(file, false, true);
   }
 
-  /** Writes the certificate of an authority that the cluster did not have before. */
+  /** Writes the certificate of a new CA. */
   void write(X509Certificate certificate) throws IOException, GeneralSecurityException {
     Files.createDirectories(file.getParent());
     Files.writeString(file, Identity.pem(certificate));
   }
 
   /**
-   * Compares the certificate with that of an authority; writes it where there is none yet.
+   * Verifies a CA certificate against the committed file, or writes the file if it is missing.
    *
-   * @return whether it was written
-   * @throws GeneralSecurityException where the cluster has another authority
+   * @return whether the file was written
+   * @throws GeneralSecurityException if the file holds a different CA
    */
   boolean keep(X509Certificate certificate) throws IOException, GeneralSecurityException {
     if (!Files.exists(file)) {
@@ -88,7 +93,10 @@ public record CommittedAuthority(Path file, boolean isInUse, boolean isNew) {
     return false;
   }
 
-  /** A renewed certificate has the same key. */
+  /**
+   * Returns whether the list contains the CA. Public keys are compared, so renewed certificates
+   * match.
+   */
   static boolean isAmong(X509Certificate certificate, List<X509Certificate> authorities) {
     return authorities.stream()
         .anyMatch(each -> each.getPublicKey().equals(certificate.getPublicKey()));

@@ -18,28 +18,27 @@ import java.util.TreeMap;
 import java.util.TreeSet;
 
 /**
- * A client on this machine that reaches the brokers by forwarded ports. What forwards them speaks
- * TLS with the brokers, so that their certificates need no name of this machine; the client has
- * none.
+ * The config of a local client that reaches the brokers through forwarded ports. The client uses
+ * plaintext and the forwarder handles TLS, so broker certificates need no local host name.
  *
- * @param client the options of the client
- * @param tls the options of what connects to the brokers for it; none for brokers without TLS
+ * @param client the client's properties
+ * @param tls the forwarder's TLS properties; empty if the brokers use plaintext
  */
 public record ForwardedClient(ClientOptions client, Map<String, String> tls) {
-  /** The file with the options of what connects to the brokers. */
+  /** The file with the forwarder's TLS properties. */
   public static final String TLS = "tls.properties";
 
   /** Fetches a Secret from the cluster. */
   public interface Secrets {
-    /** Returns its manifest; fails where it cannot be read. */
+    /** Returns the Secret's manifest, or throws if it cannot be read. */
     String read(String name) throws IOException;
   }
 
   /**
-   * Makes one.
+   * Creates the config from the cluster's Secrets.
    *
-   * @param user the user that it authenticates as; empty where clients do not
-   * @param servers the address of each broker on this machine
+   * @param user the user to authenticate as; empty if clients do not authenticate
+   * @param servers the local address of each broker
    */
   public static ForwardedClient of(
       Cluster cluster, Optional<String> user, String servers, Secrets secrets) throws IOException {
@@ -52,7 +51,7 @@ public record ForwardedClient(ClientOptions client, Map<String, String> tls) {
       String secret = secrets.read(name);
       Properties options = SecretManifest.client(secret);
       for (String option : new TreeSet<>(options.stringPropertyNames())) {
-        // bootstrap.servers stays the forwarded ports.
+        // putIfAbsent keeps the forwarded ports in bootstrap.servers.
         (option.startsWith("ssl.") ? tls : client).putIfAbsent(option, options.getProperty(option));
       }
       trust(tls, secret, cluster.security().orElseThrow(), secrets);
@@ -66,12 +65,12 @@ public record ForwardedClient(ClientOptions client, Map<String, String> tls) {
     return new ForwardedClient(new ClientOptions(client), tls);
   }
 
-  /** Returns the listener that it connects to. */
+  /** Returns the listener that the client connects to. */
   public static Listener listener(Cluster cluster) {
     return cluster.safestFor(Listener.Purpose.CLIENTS);
   }
 
-  /** Writes the files of the client, readable only by their owner. */
+  /** Writes the client files with owner-only permissions. */
   public void write(Path directory) throws IOException {
     PrivateDirectory files = PrivateDirectory.at(directory);
     Map<String, String> texts = new LinkedHashMap<>(client.files(""));
@@ -82,7 +81,10 @@ public record ForwardedClient(ClientOptions client, Map<String, String> tls) {
     }
   }
 
-  /** An application mounts the authority of cert-manager; the Secret of the brokers has it too. */
+  /**
+   * Adds the CA if the client properties only refer to a mounted file, as with cert-manager. Falls
+   * back to the CA in the brokers' Secret.
+   */
   private static void trust(
       Map<String, String> tls, String secret, Security security, Secrets secrets)
       throws IOException {
@@ -99,7 +101,7 @@ public record ForwardedClient(ClientOptions client, Map<String, String> tls) {
     }
   }
 
-  /** The Secrets that cert-manager makes have no options for clients. */
+  /** Adds the client certificate from a cert-manager Secret, which has no client properties. */
   private static void authenticate(Map<String, String> tls, String secret) {
     if (!tls.containsKey("ssl.keystore.key")) {
       tls.put("ssl.keystore.type", "PEM");

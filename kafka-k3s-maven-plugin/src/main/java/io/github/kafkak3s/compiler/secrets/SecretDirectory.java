@@ -17,11 +17,13 @@ import java.util.Optional;
 import java.util.Properties;
 import java.util.Set;
 
-/** The directory with the Secrets of one cluster, each in a file of its name. */
+/** The local directory with a cluster's Secrets, one file per Secret. */
 public final class SecretDirectory {
   private static final String SUFFIX = ".yaml";
 
-  /** What {@link #fetchCommand} writes, until its Secrets have files of their own. */
+  /**
+   * The output file of {@link #fetchCommand}, deleted once it is split into one file per Secret.
+   */
   private static final String FETCHED = "from_cluster.yaml";
 
   private final Path path;
@@ -29,14 +31,14 @@ public final class SecretDirectory {
   private final CommittedAuthority committed;
 
   /**
-   * What a run has done.
+   * The outcome of generating Secrets.
    *
-   * @param written the Secrets that it has made
-   * @param kept those that existed
-   * @param newAuthority the name of the authority's Secret, where it was made too
-   * @param isCommittable whether the authority's public certificate was written for Git
-   * @param untrusted those that existed and trust another authority
-   * @param inconsistent those that existed, and whose client files have another password than they
+   * @param written the Secrets that were created
+   * @param kept the Secrets that already existed
+   * @param newAuthority the name of the CA Secret, if it was created
+   * @param isCommittable whether the public CA certificate was written and should be committed
+   * @param untrusted existing Secrets that trust a different CA
+   * @param inconsistent existing Secrets whose client files contain a different password
    */
   public record Result(
       List<String> written,
@@ -47,11 +49,11 @@ public final class SecretDirectory {
       List<String> inconsistent) {}
 
   /**
-   * Takes the directory of a cluster.
+   * Creates a handle for a cluster's Secret directory.
    *
    * @param path the directory, which need not exist
    * @param cluster a cluster with {@code tls}
-   * @param committed what is known of its authority
+   * @param committed the state of the cluster's CA in Git
    */
   public SecretDirectory(Path path, Cluster cluster, CommittedAuthority committed) {
     this.path = path;
@@ -59,17 +61,20 @@ public final class SecretDirectory {
     this.committed = committed;
   }
 
-  /** Returns whether no Secret of the cluster is here. */
+  /** Returns whether the directory has none of the cluster's Secrets. */
   public boolean isEmpty() {
     return !exists(secrets.authorityName()) && secrets.names().stream().noneMatch(this::exists);
   }
 
-  /** Returns whether the cluster has Secrets that are to be fetched before others are made. */
+  /**
+   * Returns whether the cluster's existing Secrets must be fetched before new Secrets are
+   * generated.
+   */
   public boolean lacksThoseOfCluster() {
     return committed.isInUse() && isEmpty() && !Files.exists(path.resolve(FETCHED));
   }
 
-  /** Creates the directory where it is missing, for its owner alone and ignored by Git. */
+  /** Creates the directory if needed, with owner-only permissions and ignored by Git. */
   public void create() throws IOException {
     PrivateDirectory.at(path);
   }
@@ -77,18 +82,18 @@ public final class SecretDirectory {
   /**
    * Returns the command that fetches the cluster's Secrets into this directory.
    *
-   * @param shown the directory as a shell wants it
+   * @param shown the directory path, quoted for a shell
    */
   public String fetchCommand(String shown) {
     return secrets.kubectlGet() + " > " + shown + "/" + FETCHED;
   }
 
   /**
-   * Makes every Secret that is missing, completes those that have nothing but a password, and
-   * changes no other one.
+   * Generates the missing Secrets and completes password-only Secrets. All other Secrets are left
+   * unchanged.
    *
-   * @throws GeneralSecurityException where the cluster has Secrets that the new ones must fit, and
-   *     they are not here, or where the authority cannot sign
+   * @throws GeneralSecurityException if the cluster's existing Secrets have not been fetched, or
+   * the CA cannot sign
    */
   public Result complete() throws IOException, GeneralSecurityException {
     Set<String> names = new HashSet<>(Set.of(secrets.authorityName()));
@@ -120,7 +125,7 @@ public final class SecretDirectory {
         authority = missing.isEmpty() ? findAuthority(name) : Optional.of(authority(name));
         isCommittable = authority.isPresent() && committed.keep(authority.get().certificate());
       } else if (!missing.isEmpty()) {
-        // Brokers and clients must trust the same authority, so a lost one is never replaced.
+        // Brokers and clients must trust the same CA, so a missing CA is never regenerated.
         if (!kept.isEmpty()) {
           throw new GeneralSecurityException(
               name + SUFFIX + " is missing: it has the authority that signed the others");
@@ -148,7 +153,8 @@ public final class SecretDirectory {
   }
 
   /**
-   * Writes the copies for applications in other namespaces: no name of a Secret has an underscore.
+   * Writes Secret copies for other namespaces. The file names cannot collide, because Secret names
+   * have no underscore.
    */
   private void copy(PrivateDirectory directory, List<String> written) throws IOException {
     for (Map.Entry<String, String> each : secrets.copies().entrySet()) {
@@ -164,7 +170,7 @@ public final class SecretDirectory {
     }
   }
 
-  /** Gives the Secrets that were fetched files of their own. A file that exists stays as it is. */
+  /** Splits the fetched Secrets into separate files, without overwriting existing files. */
   private void takeFetched(PrivateDirectory directory)
       throws IOException, GeneralSecurityException {
     Path fetched = path.resolve(FETCHED);
@@ -208,12 +214,12 @@ public final class SecretDirectory {
     return Files.readString(file(name));
   }
 
-  /** Returns whether a Secret is complete. */
+  /** Returns whether a Secret's file exists and has more than a password. */
   private boolean exists(String name) {
     return Files.exists(file(name)) && ownPassword(name).isEmpty();
   }
 
-  /** Returns the password of a user whose Secret has nothing else: it was written by hand. */
+  /** Returns the password of a hand-written Secret that contains only credentials. */
   private Optional<String> ownPassword(String name) {
     if (!secrets.hasPassword(name) || !Files.exists(file(name))) {
       return Optional.empty();
@@ -224,17 +230,17 @@ public final class SecretDirectory {
           ? password(text)
           : Optional.empty();
     } catch (IOException e) {
-      // It stays as it is.
+      // Leave an unreadable file unchanged.
       return Optional.empty();
     }
   }
 
-  /** An encrypted one is not readable. */
+  /** Returns the Secret's password, or empty if it is encrypted. */
   private static Optional<String> password(String text) {
     return SecretManifest.read(text, "password").filter(each -> !each.startsWith("ENC["));
   }
 
-  /** Returns the Secrets whose clients authenticate with another password than the brokers know. */
+  /** Returns the Secrets whose client files have a different password than the brokers. */
   private List<String> inconsistent(List<String> names) throws IOException {
     List<String> inconsistent = new ArrayList<>();
     for (String name : names) {
@@ -262,7 +268,7 @@ public final class SecretDirectory {
     }
   }
 
-  /** An authority with nothing to sign may be encrypted. */
+  /** Reads the CA if possible. It may be encrypted when there is nothing to sign. */
   private Optional<Authority> findAuthority(String name) throws IOException {
     try {
       return Optional.of(authority(name));
@@ -271,12 +277,12 @@ public final class SecretDirectory {
     }
   }
 
-  /** Returns the Secrets whose clients would reject the brokers, or brokers each other. */
+  /** Returns the Secrets that do not trust the cluster's CA. */
   private List<String> untrusted(List<String> names, Optional<Authority> authority)
       throws IOException {
     List<String> untrusted = new ArrayList<>();
     for (String name : authority.isEmpty() ? List.<String>of() : names) {
-      // An encrypted one does not say it.
+      // Skip encrypted Secrets, whose CA is unreadable.
       Optional<String> trusted = SecretManifest.read(text(name), ClusterSecrets.CA)
           .filter(text -> text.contains("BEGIN CERTIFICATE"));
       try {

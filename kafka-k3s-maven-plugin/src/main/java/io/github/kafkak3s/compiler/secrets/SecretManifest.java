@@ -21,7 +21,7 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
 
-/** The text of a Secret. */
+/** Reads and writes Secret manifests. */
 final class SecretManifest {
   private SecretManifest() {}
 
@@ -38,8 +38,8 @@ final class SecretManifest {
   }
 
   /**
-   * Returns the Secrets in what {@code kubectl get} prints, each as a manifest by its name, without
-   * what the API server has added.
+   * Splits {@code kubectl get} output into Secret manifests by name, without server-generated
+   * fields.
    */
   static Map<String, String> split(String text) {
     Map<String, String> secrets = new TreeMap<>();
@@ -70,7 +70,7 @@ final class SecretManifest {
     return chosen;
   }
 
-  /** Returns the same Secret for another namespace; empty for an encrypted one. */
+  /** Returns a copy of the Secret for another namespace, or empty if it is encrypted. */
   static Optional<String> in(String namespace, String text) {
     YamlNode secret = parse(text);
     if (secret == null || secret.at("sops") != null) {
@@ -83,7 +83,7 @@ final class SecretManifest {
     return Optional.of(YamlWriter.write(copy));
   }
 
-  /** Returns the keys of a Secret's values. */
+  /** Returns the keys in a Secret's {@code data} and {@code stringData}. */
   static Set<String> keys(String text) {
     Set<String> keys = new TreeSet<>();
     YamlNode secret = parse(text);
@@ -95,7 +95,7 @@ final class SecretManifest {
     return keys;
   }
 
-  /** Returns a value of a Secret, as it is written here or as the cluster returns it. */
+  /** Returns a value from a Secret's {@code stringData} or, decoded, from its {@code data}. */
   static Optional<String> read(String text, String key) {
     YamlNode secret = parse(text);
     if (secret == null) {
@@ -111,19 +111,19 @@ final class SecretManifest {
           ? Optional.empty()
           : Optional.of(new String(value, StandardCharsets.UTF_8));
     } catch (IllegalArgumentException e) {
-      // Encrypted by SOPS, for one.
+      // Not base64, for example because SOPS encrypted it.
       return Optional.empty();
     }
   }
 
-  /** Returns the options of the client that a Secret has; may be empty. */
+  /** Returns the Secret's {@code client.properties}; empty if it has none. */
   static Properties client(String text) throws IOException {
     Properties client = new Properties();
     client.load(new StringReader(read(text, "client.properties").orElse("")));
     return client;
   }
 
-  /** Returns the map that a text is; null where it is none. */
+  /** Parses the text as a YAML map, or returns null if it is not a map. */
   private static YamlNode parse(String text) {
     return YamlReader.readOne("Secret", text, YamlLimits.MANIFESTS, new Findings())
         .filter(YamlMap.class::isInstance)

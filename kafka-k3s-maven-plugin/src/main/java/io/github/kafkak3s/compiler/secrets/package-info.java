@@ -1,5 +1,5 @@
 /**
- * The Secrets that a bundle refers to and that Git must not contain: certificates, passwords and
- * ready client files, as manifests.
+ * Generates the Secrets that a bundle refers to but that must not be committed: certificates,
+ * passwords and client config files.
  */
 package io.github.kafkak3s.compiler.secrets;

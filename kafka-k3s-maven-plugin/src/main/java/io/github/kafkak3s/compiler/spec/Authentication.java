@@ -4,16 +4,16 @@ import java.util.Locale;
 
 /** How clients authenticate. */
 public enum Authentication {
-  /** Not at all: every client that can connect is allowed everything. */
+  /** No authentication. Any client that can connect has full access. */
   NONE,
-  /** By user name and password, of which the cluster stores a salted hash (RFC 7677). */
+  /** User name and password. The cluster stores a salted hash (RFC 7677). */
   SCRAM_SHA_512,
-  /** By a client certificate of the authority that signs those of the brokers. */
+  /** A client certificate signed by the same CA as the brokers' certificate. */
   MUTUAL_TLS,
-  /** By a token of an OpenID Connect provider. */
+  /** A token from an OpenID Connect provider. */
   OAUTH;
 
-  /** Returns the word in kafka.yaml. */
+  /** Returns the value as written in kafka.yaml. */
   public String word() {
     return name().toLowerCase(Locale.ROOT).replace('_', '-');
   }

@@ -10,17 +10,17 @@ import java.util.Optional;
 import java.util.OptionalInt;
 
 /**
- * {@code podDisruptionBudget}: how many pods a drain may evict at a time.
+ * The {@code podDisruptionBudget} field: how many pods a drain may evict at a time.
  *
- * @param kind whether the number is computed, given, or there is no budget
- * @param number the given number
+ * @param kind whether the budget is computed, explicit or disabled
+ * @param number the explicit number of pods
  */
 public record BudgetSpec(Kind kind, OptionalInt number) {
-  /** Where the number comes from. */
+  /** How the budget is determined. */
   public enum Kind {
     /** Computed from replication factors, min in-sync replicas and the quorum. */
     AUTO,
-    /** Written in kafka.yaml. */
+    /** Set explicitly in kafka.yaml. */
     NUMBER,
     /** No budget is emitted. */
     NONE

@@ -10,32 +10,34 @@ public final class ExposeSpec extends Fields<ExposeSpec> {
   public static final Field<ExposeSpec, Type> TYPE = SHAPE.required(
       "type",
       Types.choice(words()),
-      "`NodePort`: ports of every K3s node, from 30000 on. `LoadBalancer`: any ports of every K3s"
-          + " node, opened by ServiceLB; with `target.loadBalancer: other` an address for each"
-          + " broker. `Traefik`: one port, and a host name for each broker; needs `tls`.");
+      "How clients reach the brokers. `NodePort` opens ports from 30000 upwards on every"
+          + " Kubernetes node. `LoadBalancer` opens any ports on every node through K3s ServiceLB"
+          + " or, with `target.loadBalancer: other`, gives each broker its own address. `Traefik`"
+          + " uses one port and a host name per broker, and requires `tls`.");
   public static final Field<ExposeSpec, String> HOST = SHAPE.required(
       "host",
       FieldTypes.HOST,
-      "The bootstrap host: a name or address. With `Traefik`, and with an address for each broker,"
-          + " the advertised hosts are `<pod>.<host>`: `kafka-0.kafka.example.com`.");
+      "The bootstrap host, as a DNS name or IP address. With `Traefik` or per-broker"
+          + " addresses, each broker advertises `<pod>.<host>`, such as"
+          + " `kafka-0.kafka.example.com`.");
   public static final Field<ExposeSpec, Integer> PORT = SHAPE.optional(
       "port",
       Types.whole(1, 65535),
-      "443 for `Traefik`; the listener's for `LoadBalancer`",
-      "The bootstrap port; required for `NodePort`. Brokers that share a host have the ports after"
-          + " it: port + 1 for node id 0, and so on.");
+      "443 for `Traefik`; the listener's port for `LoadBalancer`",
+      "The bootstrap port. Required for `NodePort`. If brokers share a host, each broker"
+          + " uses this port + 1 + its node id.");
 
   private ExposeSpec(Values values) {
     super(values);
   }
 
-  /** What forwards the connections of clients. */
+  /** The mechanism that forwards external connections. */
   public enum Type {
-    /** A port of every K3s node. */
+    /** A NodePort Service, reachable on every Kubernetes node. */
     NODE_PORT,
     /** Services of type LoadBalancer. */
     LOAD_BALANCER,
-    /** The proxy that comes with K3s. */
+    /** The ingress proxy bundled with K3s. */
     TRAEFIK
   }
 

@@ -3,17 +3,17 @@ package io.github.kafkak3s.compiler.spec;
 import java.util.Optional;
 
 /**
- * One field of a map in the language: its declaration in a {@link RecordType}, and what its value
- * is asked for by.
+ * A kafka.yaml field. It is declared in a {@link RecordType} and serves as the key for reading its
+ * value.
  *
- * @param <M> the map
- * @param <T> what its value is read as
- * @param name the key
- * @param type what values it takes
- * @param required whether it must be written
- * @param fallback the value where it is not written, if that is the same everywhere
- * @param defaultWords what happens where it is not written, for people; empty for a required field
- * @param doc what it means, in one or two sentences
+ * @param <M> the section that contains the field
+ * @param <T> the type of the parsed value
+ * @param name the YAML key
+ * @param type the accepted values
+ * @param required whether the field is mandatory
+ * @param fallback the default value, if it is constant
+ * @param defaultWords a human-readable description of the default; empty for a required field
+ * @param doc a description of one or two sentences
  */
 public record Field<M, T>(
     String name,

@@ -17,14 +17,12 @@ import java.util.TreeMap;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
-/**
- * The value types that only this language has, with Kubernetes' and Kafka's own rules for names.
- */
+/** Value types specific to kafka.yaml, including the naming rules of Kubernetes and Kafka. */
 final class FieldTypes {
   private static final String LABEL = "[a-z0-9](?:[-a-z0-9]*[a-z0-9])?";
   private static final String QUALIFIED = "[A-Za-z0-9](?:[-A-Za-z0-9_.]*[A-Za-z0-9])?";
 
-  /** Labels with dots between them: what most names of Kubernetes are. */
+  /** Matches a DNS subdomain, the format of most Kubernetes names. */
   static final String SUBDOMAIN = LABEL + "(?:\\." + LABEL + ")*";
 
   private FieldTypes() {}
@@ -45,7 +43,7 @@ final class FieldTypes {
       SUBDOMAIN,
       253);
 
-  /** What clients connect to: a DNS name, or an IPv4 address. */
+  /** A DNS name or an IPv4 address. */
   static final ValueType<String> HOST = Types.name(
       "a host",
       "a DNS name or an IPv4 address",
@@ -66,17 +64,15 @@ final class FieldTypes {
       "(?:" + QUALIFIED + ")?",
       63);
 
-  /** The name of a listener, as Kafka writes it. */
+  /** A Kafka listener name. */
   static final ValueType<String> LISTENER_NAME = Types.name(
       "a listener name",
       "upper-case letters, digits and inner single '_', a letter first",
       "[A-Z][A-Z0-9]*(?:_[A-Z0-9]+)*",
       63);
 
-  /** Labels. */
   static final ValueType<Map<String, Located<String>>> LABELS = Types.mapOf(LABEL_KEY, LABEL_VALUE);
 
-  /** Annotations. */
   static final ValueType<Map<String, Located<String>>> ANNOTATIONS =
       Types.mapOf(LABEL_KEY, Types.text());
 
@@ -86,7 +82,7 @@ final class FieldTypes {
   /** A JVM heap size, in MiB. */
   static final ValueType<Integer> HEAP = new HeapType();
 
-  /** Kafka options: text, numbers, booleans, or a list of them. */
+  /** Kafka config properties, whose values are strings, numbers, booleans or lists of these. */
   static final ValueType<Map<String, Option>> OPTIONS = new OptionsType();
 
   private record QuantityType() implements ValueType.Scalar<Quantity> {
@@ -102,7 +98,7 @@ final class FieldTypes {
       return quantity;
     }
 
-    /** Returns how Kubernetes writes bytes that are written as in other places: {@code 10 GB}. */
+    /** Suggests the Kubernetes notation for a size such as {@code 10 GB}. */
     private static String bytes(String text) {
       Matcher matcher = BYTES.matcher(text);
       return matcher.matches()
@@ -123,7 +119,7 @@ final class FieldTypes {
 
     @Override
     public String reference(Map<String, String> types) {
-      return ValueType.defined("a quantity", "Kubernetes' own: 500m, 512Mi, 10Gi", types);
+      return ValueType.defined("a quantity", "a Kubernetes resource quantity, such as 500m, 512Mi or 10Gi", types);
     }
   }
 

@@ -8,10 +8,10 @@ import java.util.Optional;
 import java.util.TreeMap;
 
 /**
- * A map of kafka.yaml that was read whole and without an error. Its class declares the fields, and
- * {@code pool.get(PoolSpec.REPLICAS)} returns the value of one.
+ * Base class for a successfully parsed section of kafka.yaml. Subclasses declare the fields, which
+ * are read like {@code pool.get(PoolSpec.REPLICAS)}.
  *
- * @param <M> the class itself
+ * @param <M> the subclass
  */
 public abstract class Fields<M> {
   private final Values values;
@@ -21,19 +21,19 @@ public abstract class Fields<M> {
   }
 
   /**
-   * What the reader has found.
+   * The parsed entries of a YAML map.
    *
-   * @param place where the map stands
-   * @param entries its keys and values by name
-   * @param written the values that are written, each of its field's type
+   * @param place the map's source location
+   * @param entries the raw entries by key
+   * @param written the parsed value of each field that is present
    */
   record Values(
       Place place, Map<String, YamlMap.Entry> entries, Map<Field<?, ?>, Located<?>> written) {}
 
-  /** Reports fields that do not fit together; called once, when the map has been read. */
+  /** Reports conflicts between fields. Called once after parsing. */
   void check(Findings findings) {}
 
-  /** Returns where the map stands. */
+  /** Returns the section's source location. */
   public final Place place() {
     return values.place();
   }
@@ -47,25 +47,25 @@ public abstract class Fields<M> {
             field.fallback().or(() -> field.type().absent(place())).orElseThrow(), place(), false);
   }
 
-  /** Returns the same without its place. */
+  /** Returns the value of a required or defaulted field, without its source location. */
   public final <T> T value(Field<M, T> field) {
     return get(field).value();
   }
 
-  /** Returns the value of a field without its place, if it is written. */
+  /** Returns a field's value without its source location, or empty if the field is omitted. */
   public final <T> Optional<T> given(Field<M, T> field) {
     return find(field).map(Located::value);
   }
 
-  /** Returns the value of a field, if it is written. */
-  @SuppressWarnings("unchecked") // the reader puts what the field's own type has read
+  /** Returns a field's value, or empty if the field is omitted. */
+  @SuppressWarnings("unchecked") // the value was parsed by the field's own type
   public final <T> Optional<Located<T>> find(Field<M, T> field) {
     return Optional.ofNullable((Located<T>) values.written().get(field));
   }
 
   /**
-   * Returns its written {@link PodSpecFields} by name: each as a tree of the manifest, with the
-   * place of its key.
+   * Returns the {@link PodSpecFields} set in this section by name, as manifest trees located at
+   * their keys.
    */
   public final Map<String, Located<Object>> podFields() {
     Map<String, Located<Object>> fields = new TreeMap<>();

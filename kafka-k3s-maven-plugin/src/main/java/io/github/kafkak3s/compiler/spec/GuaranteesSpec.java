@@ -5,45 +5,48 @@ package io.github.kafkak3s.compiler.spec;
  */
 public final class GuaranteesSpec extends Fields<GuaranteesSpec> {
   static final RecordType<GuaranteesSpec> SHAPE =
-      new RecordType<>("what must survive failures", GuaranteesSpec::new);
+      new RecordType<>("failure tolerance requirements", GuaranteesSpec::new);
 
   public static final Field<GuaranteesSpec, Failures> WRITES = SHAPE.optional(
       "writes",
       Failures.SHAPE,
       "none",
-      "Writes with acks=all are acknowledged, including those to Kafka's internal topics.");
+      "The failures during which writes with acks=all must still succeed, including writes"
+          + " to Kafka's internal topics.");
   public static final Field<GuaranteesSpec, Failures> READS =
-      SHAPE.optional("reads", Failures.SHAPE, "none", "Every partition can be read.");
+      SHAPE.optional("reads", Failures.SHAPE, "none", "The failures during which every partition must stay readable.");
   public static final Field<GuaranteesSpec, Failures> DURABILITY = SHAPE.optional(
       "durability",
       Failures.SHAPE,
       "none",
-      "No acknowledged record is lost, even if the disks of failed nodes are.");
+      "The failures that must not lose acknowledged records, even if the failed nodes'"
+          + " disks are lost.");
   public static final Field<GuaranteesSpec, Failures> CONTROL = SHAPE.optional(
       "control",
       Failures.SHAPE,
       "none",
-      "The quorum keeps a majority: leaders can be elected and topics created.");
+      "The failures during which the controller quorum must keep a majority, so that"
+          + " leaders can be elected and topics created.");
 
   private GuaranteesSpec(Values values) {
     super(values);
   }
 
-  /** How many failures. */
+  /** The number of simultaneous failures to tolerate. */
   public static final class Failures extends Fields<Failures> {
     static final RecordType<Failures> SHAPE =
-        new RecordType<>("numbers of failures", Failures::new);
+        new RecordType<>("failure counts", Failures::new);
 
     public static final Field<Failures, Integer> NODES = SHAPE.optional(
         "nodeFailures",
         Types.whole(0, 100),
         "none",
-        "How many K3s nodes may fail at once, with everything that runs on them.");
+        "The number of Kubernetes nodes that may fail at once, with all their pods.");
     public static final Field<Failures, Integer> ZONES = SHAPE.optional(
         "zoneFailures",
         Types.whole(0, 100),
         "none",
-        "How many zones may fail at once, with all of their K3s nodes.");
+        "The number of zones that may fail at once, with all their Kubernetes nodes.");
 
     private Failures(Values values) {
       super(values);

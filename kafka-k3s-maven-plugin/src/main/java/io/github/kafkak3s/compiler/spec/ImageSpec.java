@@ -14,30 +14,31 @@ public final class ImageSpec extends Fields<ImageSpec> {
           "[a-z0-9]+(?:[-._a-z0-9]*[a-z0-9])?(?::[0-9]+)?(?:/[a-z0-9]+(?:[-._a-z0-9]*[a-z0-9])?)*"),
       "docker.io/apache/kafka",
       "docker.io/apache/kafka",
-      "Registry and repository. The last two segments tell which image it is: "
-          + "apache/kafka or confluentinc/cp-kafka, from any registry.");
+      "The image registry and repository. It must end in apache/kafka or"
+          + " confluentinc/cp-kafka, but can be on any registry.");
   public static final Field<ImageSpec, String> TAG = SHAPE.optional(
       "tag",
       Types.text("an image tag", "[A-Za-z0-9_][-A-Za-z0-9_.]{0,127}"),
-      "the version, for apache/kafka",
-      "The tag. Required for confluentinc/cp-kafka, which has Confluent's own version numbers.");
+      "`spec.version` for apache/kafka",
+      "The image tag. Required for confluentinc/cp-kafka, which uses Confluent's version"
+          + " numbers.");
   public static final Field<ImageSpec, String> DIGEST = SHAPE.optional(
       "digest",
       Types.text("a digest", "sha256: and 64 hexadecimal digits", "sha256:[0-9a-f]{64}"),
       "none",
-      "The digest; with it the tag is only informative.");
+      "The image digest. If set, it determines the image and the tag is only informational.");
   public static final Field<ImageSpec, String> PULL_POLICY = SHAPE.optional(
       "pullPolicy",
       Types.oneOf("Always", "IfNotPresent", "Never"),
       "IfNotPresent",
       "IfNotPresent",
-      "When the kubelet pulls the image.");
+      "The `imagePullPolicy` of the containers.");
   public static final Field<ImageSpec, List<Located<String>>> PULL_SECRETS = SHAPE.optional(
       "pullSecrets",
       Types.listOf(FieldTypes.DNS_NAME),
       List.of(),
       "none",
-      "Names of Secrets in the namespace with the registry's credentials.");
+      "The names of image pull Secrets in the cluster's namespace.");
 
   private ImageSpec(Values values) {
     super(values);

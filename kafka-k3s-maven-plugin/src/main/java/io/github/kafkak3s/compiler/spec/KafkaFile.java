@@ -3,13 +3,12 @@ package io.github.kafkak3s.compiler.spec;
 import io.github.kafkak3s.core.yaml.YamlMap;
 
 /**
- * One cluster as kafka.yaml declares it: the file itself, or one of its environments merged over
- * it.
+ * A cluster as declared in kafka.yaml, with its environment's overrides merged in.
  *
- * @param environment the environment's name; empty where the file has none
- * @param metadata its names
- * @param spec the cluster
- * @param tree what both were read from; each value stands where it is written
+ * @param environment the environment name; empty if the file has no environments
+ * @param metadata the {@code metadata} section
+ * @param spec the {@code spec} section
+ * @param tree the merged YAML, in which each value keeps its original source location
  */
 public record KafkaFile(String environment, Metadata metadata, KafkaSpec spec, YamlMap tree) {
   /** Returns the cluster's name; a DNS label. */
@@ -17,7 +16,7 @@ public record KafkaFile(String environment, Metadata metadata, KafkaSpec spec, Y
     return metadata.value(Metadata.NAME);
   }
 
-  /** Returns the directory of its bundle, below the output directory. */
+  /** Returns the bundle directory, relative to the output directory. */
   public String directory() {
     return environment.isEmpty() ? name() : environment;
   }

@@ -22,25 +22,28 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 
-/** Reads kafka.yaml into records; every fault becomes a finding at its place. */
+/** Parses kafka.yaml and reports each error with its source location. */
 public final class KafkaFileReader {
-  /** The apiVersion of the language. */
+  /** The {@code apiVersion} of kafka.yaml. */
   public static final String API_VERSION = "kafka-k3s/v1";
 
-  /** The kind of the language's only document. */
+  /** The {@code kind} of kafka.yaml. */
   public static final String KIND = "KafkaCluster";
 
-  /** The field whose entries are merged over the others. */
+  /** The field with the per-environment overrides. */
   static final String ENVIRONMENTS = "environments";
 
   private static final String MANIFEST =
       "to check it, run mvn kafka-k3s:lint -Dkafka-k3s.manifests=%s. To make a kafka.yaml of it,"
           + " rename it, and run mvn kafka-k3s:init -Dkafka-k3s.manifests=<its new name>";
 
-  /** A name that no cluster and no environment may have: the directory of the GitOps objects. */
+  /** The directory of the GitOps objects, which cannot be used as a cluster or environment name. */
   public static final String RESERVED_DIRECTORY = "gitops";
 
-  /** The whole file but its environments, or one environment merged over it. */
+  /**
+   * The top level of kafka.yaml without {@code environments}, optionally with one environment
+   * merged in.
+   */
   static final class Document extends Fields<Document> {
     static final RecordType<Document> SHAPE = new RecordType<>("a cluster", Document::new);
 
@@ -50,9 +53,9 @@ public final class KafkaFileReader {
     }
 
     private static final Field<Document, Metadata> METADATA =
-        SHAPE.required("metadata", Metadata.SHAPE, "The name of the cluster and its objects.");
+        SHAPE.required("metadata", Metadata.SHAPE, "The cluster's name, namespace, labels and annotations.");
     private static final Field<Document, KafkaSpec> SPEC =
-        SHAPE.required("spec", KafkaSpec.SHAPE, "The cluster.");
+        SHAPE.required("spec", KafkaSpec.SHAPE, "The Kafka cluster's configuration.");
 
     private Document(Values values) {
       super(values);
@@ -62,12 +65,11 @@ public final class KafkaFileReader {
   private KafkaFileReader() {}
 
   /**
-   * Reads the text of a kafka.yaml.
+   * Parses the text of a kafka.yaml.
    *
-   * @param file how the user knows the file
-   * @return one entry for each environment in the order of the file, or one without environments;
-   *     empty, with findings, where anything is wrong but a secret that is written out, which is a
-   *     finding alone
+   * @param file the file's display name
+   * @return one cluster per environment in file order, or a single cluster; empty if there are
+   * errors, except for plaintext secrets, which are reported but do not stop parsing
    */
   public static Optional<List<KafkaFile>> read(String file, String text, Findings findings) {
     int before = findings.errorCount();
@@ -109,12 +111,12 @@ public final class KafkaFileReader {
           findings);
     }
     boolean complete = findings.errorCount() == before;
-    // Found last: a secret that is written out hides no other fault.
+    // Checked last, so that a plaintext secret does not hide other errors.
     PlaintextSecrets.find(map, findings);
     return complete ? Optional.of(List.copyOf(files)) : Optional.empty();
   }
 
-  /** Reports a Kubernetes manifest in the place of kafka.yaml, or below it in the same file. */
+  /** Reports a Kubernetes manifest used as kafka.yaml or appended to it. */
   private static boolean hasManifest(String file, List<YamlNode> documents, Findings findings) {
     for (YamlNode document : documents) {
       String version = document.textAt("apiVersion");
@@ -178,8 +180,8 @@ public final class KafkaFileReader {
   }
 
   /**
-   * Returns an environment without the id of the base, unless it is the same cluster: one with
-   * another name or namespace has an id of its own.
+   * Removes the inherited {@code clusterId} from an environment with a different name or namespace,
+   * because it is a different cluster.
    */
   private static YamlMap withOwnId(YamlMap base, YamlMap patch, YamlMap merged) {
     YamlMap.Entry spec = merged.byName().get("spec");
@@ -215,7 +217,7 @@ public final class KafkaFileReader {
     return cluster(entry.name(), entry.keyPlace(), merged, findings);
   }
 
-  /** Reads the file, or an environment that is named at a place and merged over it. */
+  /** Parses one cluster. {@code place} is the location of its environment name. */
   private static Optional<KafkaFile> cluster(
       String environment, Place place, YamlMap tree, Findings findings) {
     Optional<Document> document = Document.SHAPE.read(tree, findings);

@@ -7,10 +7,11 @@ import java.util.List;
 import java.util.Map;
 
 /**
- * The JSON Schema (draft-07) of kafka.yaml for editors; made from the shapes that the reader uses.
+ * Generates the JSON Schema (draft-07) of kafka.yaml for editors, from the field declarations that
+ * the parser uses.
  */
 public final class LanguageSchema {
-  /** The name of the schema's file beside kafka.yaml. */
+  /** The name of the schema file next to kafka.yaml. */
   public static final String FILE_NAME = "kafka-k3s.schema.json";
 
   private LanguageSchema() {}
@@ -29,8 +30,8 @@ public final class LanguageSchema {
             Json.object("metadata", partial.get("metadata"), "spec", partial.get("spec")));
     Map<String, Object> environments = Json.object(
         "description",
-        "Clusters that differ from the base: each is a JSON Merge Patch (RFC 7396) "
-            + "on the file, and is compiled into its own directory.",
+        "Variants of the cluster, by name. Each is a JSON Merge Patch (RFC 7396) on the"
+            + " rest of the file and is compiled into its own directory.",
         "type",
         List.of("object", "null"),
         "additionalProperties",
@@ -41,14 +42,13 @@ public final class LanguageSchema {
         "title", "kafka.yaml of kafka-k3s-maven-plugin");
     schema.putAll(document);
     schema.put("properties", properties);
-    // What an environment must give may be absent from the base, so only its own fields are
-    // required then.
+    // Environments can supply fields that the base omits, so require fewer top-level fields.
     schema.remove("required");
     schema.put("required", List.of("apiVersion", "kind", "spec"));
     return JsonWriter.write(schema);
   }
 
-  @SuppressWarnings("unchecked") // a shape's schema has its properties by name
+  @SuppressWarnings("unchecked") // "properties" is always a map by field name
   private static Map<String, Object> properties(Map<String, Object> schema) {
     return (Map<String, Object>) schema.get("properties");
   }

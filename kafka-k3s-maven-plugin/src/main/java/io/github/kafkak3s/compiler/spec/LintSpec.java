@@ -2,9 +2,9 @@ package io.github.kafkak3s.compiler.spec;
 
 import java.util.Map;
 
-/** {@code lint}: the configuration of lint. It is in no manifest. */
+/** The {@code lint} section. It does not affect the generated manifests. */
 public final class LintSpec extends Fields<LintSpec> {
-  static final RecordType<LintSpec> SHAPE = new RecordType<>("severities of rules", LintSpec::new);
+  static final RecordType<LintSpec> SHAPE = new RecordType<>("lint settings", LintSpec::new);
 
   public static final Field<LintSpec, FailOn> FAIL_ON = SHAPE.optional(
       "failOn",
@@ -18,33 +18,33 @@ public final class LintSpec extends Fields<LintSpec> {
           Types.text("the id or the slug of a rule", "KK[0-9]{4}|[a-z][a-z0-9-]*"), Decision.SHAPE),
       Map.of(),
       "none",
-      "Settings of rules, by id or slug: `KK7007: {severity: off, reason: …}`.");
+      "Severity overrides by rule id or slug, such as `KK7007: {severity: off, reason: …}`.");
 
   private LintSpec(Values values) {
     super(values);
   }
 
-  /** What fails the build. */
+  /** The lowest severity that fails the build. */
   public enum FailOn {
-    /** An error. */
+    /** Fail on errors. */
     ERROR,
-    /** A warning, or worse. */
+    /** Fail on warnings and errors. */
     WARNING,
-    /** Any finding. */
+    /** Fail on any finding. */
     INFO,
-    /** Nothing. */
+    /** Never fail. */
     NEVER
   }
 
-  /** The severity of a rule's findings, or off. */
+  /** The severity assigned to a rule's findings. */
   public enum Level {
-    /** An error. */
+    /** Report as errors. */
     ERROR,
-    /** A warning. */
+    /** Report as warnings. */
     WARNING,
-    /** An info. */
+    /** Report as information. */
     INFO,
-    /** Nothing: they are left out. */
+    /** Do not report. */
     OFF
   }
 
@@ -56,11 +56,11 @@ public final class LintSpec extends Fields<LintSpec> {
     public static final Field<Decision, Level> SEVERITY = SHAPE.required(
         "severity",
         Types.choice(Level.values()),
-        "The severity of its findings; `off` disables the rule.");
+        "The severity of the rule's findings. `off` disables the rule.");
     public static final Field<Decision, String> REASON = SHAPE.required(
         "reason",
         Types.text("a reason", "(?s).*\\S.*"),
-        "Why. A setting without a reason has no effect.");
+        "The reason for the override. An override without a reason has no effect.");
 
     private Decision(Values values) {
       super(values);

@@ -8,20 +8,22 @@ import java.util.Map;
 import java.util.Optional;
 
 /**
- * {@code tls} of a listener.
+ * A listener's {@code tls} field.
  *
- * @param isEncrypted whether it has TLS
- * @param secret the Secret with its own certificate; empty for that of the cluster
+ * @param isEncrypted whether the listener uses TLS
+ * @param secret the Secret with the listener's own certificate; empty to use the cluster's
+ * certificate
  */
 public record ListenerTls(boolean isEncrypted, Optional<Located<String>> secret) {
   static final ValueType<ListenerTls> TYPE = new Type();
 
-  /** A certificate of its own. */
+  /** The map form of {@code tls}, which names a listener-specific certificate. */
   private static final class Own extends Fields<Own> {
     private static final RecordType<Own> SHAPE =
         new RecordType<>("the certificate of a listener", Own::new);
     private static final Field<Own, String> SECRET = SHAPE.required(
-        "secret", FieldTypes.DNS_NAME, "A Secret with `tls.crt`, the whole chain, and `tls.key`.");
+        "secret", FieldTypes.DNS_NAME, "The name of a Secret with the full certificate chain in `tls.crt` and the key in"
+            + " `tls.key`.");
 
     private Own(Values values) {
       super(values);

@@ -7,20 +7,20 @@ import java.util.Map;
 import java.util.TreeMap;
 
 /**
- * A value and where it comes from.
+ * A value with its source location.
  *
  * @param <T> the value's type
  * @param value the value
- * @param place where it is written; for a default the place of the map that could hold it
- * @param written whether it stands in the file; false for a default
+ * @param place the value's location or, for a default, the location of the enclosing map
+ * @param written true if the value is in the file, false for a default
  */
 public record Located<T>(T value, Place place, boolean written) {
-  /** Returns a value that stands in the file. */
+  /** Returns a value that is written in the file at the given location. */
   public static <T> Located<T> at(Place place, T value) {
     return new Located<>(value, place, true);
   }
 
-  /** Returns the values of a list without their places. */
+  /** Strips the source locations from a list. */
   public static <T> List<T> values(List<Located<T>> located) {
     List<T> values = new ArrayList<>(located.size());
     for (Located<T> each : located) {
@@ -29,7 +29,10 @@ public record Located<T>(T value, Place place, boolean written) {
     return List.copyOf(values);
   }
 
-  /** Returns the same of a map, sorted by key: the order in the file means nothing. */
+  /**
+   * Strips the source locations from a map and sorts it by key, since file order is not
+   * significant.
+   */
   public static <T> Map<String, T> values(Map<String, Located<T>> located) {
     Map<String, T> values = new TreeMap<>();
     for (Map.Entry<String, Located<T>> entry : located.entrySet()) {

@@ -4,26 +4,27 @@ import java.util.Map;
 
 /** {@code logging}: log levels. */
 public final class LoggingSpec extends Fields<LoggingSpec> {
-  /** A log level, by the name that log4j 1 and 2 share. */
+  /** The log levels common to log4j 1 and 2. */
   private static final ValueType<String> LEVEL =
       Types.oneOf("OFF", "FATAL", "ERROR", "WARN", "INFO", "DEBUG", "TRACE", "ALL");
 
   static final RecordType<LoggingSpec> SHAPE = new RecordType<>("log levels", LoggingSpec::new);
 
   public static final Field<LoggingSpec, String> ROOT =
-      SHAPE.optional("root", LEVEL, "INFO", "INFO", "Level of the root logger.");
+      SHAPE.optional("root", LEVEL, "INFO", "INFO", "The level of the root logger.");
   public static final Field<LoggingSpec, Map<String, Located<String>>> LOGGERS = SHAPE.optional(
       "loggers",
       Types.mapOf(Types.text("a logger name", "[A-Za-z0-9_.$-]+"), LEVEL),
       Map.of(),
       "none",
-      "Level by logger name: `kafka.request.logger: WARN`.");
+      "Log levels by logger name, such as `kafka.request.logger: WARN`.");
   public static final Field<LoggingSpec, Format> FORMAT = SHAPE.optional(
       "format",
       Types.choice(Format.values()),
       Format.TEXT,
       "text",
-      "`json`: one JSON object per line, for Loki and Elasticsearch. Needs Kafka 4.0.");
+      "The log format. `json` writes one JSON object per line, for Loki or Elasticsearch,"
+          + " and requires Kafka 4.0 or later.");
 
   private LoggingSpec(Values values) {
     super(values);
@@ -39,16 +40,16 @@ public final class LoggingSpec extends Fields<LoggingSpec> {
     return Located.values(value(LOGGERS));
   }
 
-  /** Returns whether each event is a JSON object in one line. */
+  /** Returns whether logs are written as one JSON object per line. */
   public boolean isJson() {
     return value(FORMAT) == Format.JSON;
   }
 
-  /** How a log event is written. */
+  /** The log output format. */
   public enum Format {
-    /** As Kafka does by itself. */
+    /** Kafka's standard text layout. */
     TEXT,
-    /** As a JSON object in one line, with its stack trace. */
+    /** One JSON object per line, including any stack trace. */
     JSON
   }
 }

@@ -21,45 +21,48 @@ public final class MetricsSpec extends Fields<MetricsSpec> {
               .formatted(NONE, SEGMENT, SEGMENT, DIGEST, DIGEST)),
       IMAGE,
       IMAGE,
-      "The image of an OpenTelemetry Collector with the receiver `kafkametrics`: partitions, replicas"
-          + " and consumer lag. `none` if only a JMX exporter agent is scraped.");
+      "The exporter image: an OpenTelemetry Collector with the `kafkametrics` receiver,"
+          + " which reports partitions, replicas and consumer lag. Set to `none` to scrape only a"
+          + " JMX exporter agent.");
   public static final Field<MetricsSpec, Integer> JMX_PORT = SHAPE.optional(
       "jmxPort",
       Types.whole(1, 65535),
       "no port",
-      "The port of a JMX exporter agent that `jvmOptions` load, usually 9404. It is opened and"
-          + " scraped as well.");
+      "The port of a JMX exporter agent loaded through `jvmOptions`, usually 9404. The port"
+          + " is exposed and scraped.");
   public static final Field<MetricsSpec, List<Located<NetworkPolicySpec.Client>>> CLIENTS =
       SHAPE.optional(
           "clients",
           Types.listOf(NetworkPolicySpec.Client.SHAPE),
           "every namespace",
-          "Namespaces that may read the metrics: `[{namespace: monitoring}]`.");
+          "The namespaces that may scrape the metrics, such as `[{namespace: monitoring}]`.");
   public static final Field<MetricsSpec, Boolean> POD_MONITOR = SHAPE.optional(
       "podMonitor",
       Types.bool(),
       false,
       "false: pods have `prometheus.io` annotations",
-      "Whether the bundle has a PodMonitor. It needs the Prometheus Operator, which K3s does not"
-          + " include: without it the whole sync fails.");
+      "Whether to generate a PodMonitor. It requires the Prometheus Operator, which K3s"
+          + " does not include; without the operator the whole sync fails.");
   public static final Field<MetricsSpec, Boolean> ALERTS = SHAPE.optional(
       "alerts",
       Types.bool(),
       false,
       "false",
-      "Whether the bundle has a PrometheusRule with alerts. It needs the operator too.");
+      "Whether to generate a PrometheusRule with alerts. It requires the Prometheus"
+          + " Operator.");
   public static final Field<MetricsSpec, Boolean> DASHBOARD = SHAPE.optional(
       "dashboard",
       Types.bool(),
       false,
       "false",
-      "Whether the bundle has a Grafana dashboard, as a ConfigMap that Grafana's sidecar finds.");
+      "Whether to generate a Grafana dashboard, as a ConfigMap for Grafana's dashboard"
+          + " sidecar.");
 
   private MetricsSpec(Values values) {
     super(values);
   }
 
-  /** Returns the image of the exporter, where there is one. */
+  /** Returns the exporter image, or empty if the exporter is disabled. */
   public Optional<String> exporter() {
     return Optional.of(value(EXPORTER)).filter(image -> !image.equals(NONE));
   }

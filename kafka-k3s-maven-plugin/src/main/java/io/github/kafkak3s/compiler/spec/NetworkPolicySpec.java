@@ -12,14 +12,14 @@ public final class NetworkPolicySpec extends Fields<NetworkPolicySpec> {
       "clients",
       Types.listOf(Client.SHAPE),
       "every namespace",
-      "The only namespaces that may connect to the client listeners. Kafka's own is not among them"
-          + " unless it is listed.");
+      "The namespaces that may connect to the client listeners. All others are blocked,"
+          + " including Kafka's own namespace unless it is listed.");
 
   private NetworkPolicySpec(Values values) {
     super(values);
   }
 
-  /** A namespace, as NetworkPolicies list them. */
+  /** A namespace that a NetworkPolicy allows to connect. */
   public static final class Client extends Fields<Client> {
     static final RecordType<Client> SHAPE = new RecordType<>("a namespace", Client::new);
 
@@ -30,7 +30,7 @@ public final class NetworkPolicySpec extends Fields<NetworkPolicySpec> {
       super(values);
     }
 
-    /** Returns the namespaces of a list without repetition; none where it is not written. */
+    /** Returns the distinct namespaces in a client list; empty if the list is omitted. */
     public static List<String> namespaces(Optional<List<Located<Client>>> clients) {
       return clients.orElse(List.of()).stream()
           .map(client -> client.value().value(NAMESPACE))

@@ -8,39 +8,39 @@ public final class OAuthSpec extends Fields<OAuthSpec> {
       new RecordType<>("an OpenID Connect provider", OAuthSpec::new);
 
   public static final Field<OAuthSpec, String> ISSUER = SHAPE.required(
-      "issuer", URL, "The claim `iss` of its tokens: `https://sso.example.org/realms/shop`.");
+      "issuer", URL, "The expected `iss` claim of tokens, such as `https://sso.example.org/realms/shop`.");
   public static final Field<OAuthSpec, String> AUDIENCE = SHAPE.required(
       "audience",
-      Types.text("a text without blanks", "\\S+"),
-      "The claim `aud` that tokens for this cluster have. Others are rejected.");
+      Types.text("text without spaces", "\\S+"),
+      "The expected `aud` claim. Tokens for other audiences are rejected.");
   public static final Field<OAuthSpec, String> USERNAME_CLAIM = SHAPE.optional(
       "usernameClaim",
       Types.text("the name of a claim", "[^\\s,;'\"\\\\$]+"),
       "`azp` for Keycloak and Entra, otherwise `sub`",
-      "The claim with the name of the user. For services it is usually the client id.");
+      "The claim that holds the user name. For services this is usually the client id.");
   public static final Field<OAuthSpec, String> JWKS = SHAPE.optional(
       "jwksEndpointUrl",
       URL,
-      "known for Keycloak, Entra and Okta",
-      "Where the provider publishes its keys: `jwks_uri` in its"
+      "derived from `issuer` for Keycloak, Entra and Okta",
+      "The URL of the provider's signing keys: `jwks_uri` in its"
           + " `.well-known/openid-configuration`.");
   public static final Field<OAuthSpec, String> TOKEN = SHAPE.optional(
       "tokenEndpointUrl",
       URL,
-      "known for Keycloak, Entra and Okta",
-      "Where clients get their tokens: `token_endpoint`. Used in their `client.properties` only.");
+      "derived from `issuer` for Keycloak, Entra and Okta",
+      "The provider's `token_endpoint`. Only used in the generated `client.properties`.");
   public static final Field<OAuthSpec, String> SCOPE = SHAPE.optional(
       "scope",
       Types.text("a scope", "[^'\"\\\\$;]+"),
       "none; for Entra `<audience>/.default`",
-      "The scope that clients ask for. Used in their `client.properties` only.");
+      "The scope that clients request. Only used in the generated `client.properties`.");
   public static final Field<OAuthSpec, String> CERTIFICATE_AUTHORITY = SHAPE.optional(
       "certificateAuthority",
       Types.text(
           "certificates in PEM",
           "(?:\\s*-----BEGIN CERTIFICATE-----[A-Za-z0-9+/=\\s]+-----END CERTIFICATE-----\\s*)+"),
-      "the authorities that Java trusts",
-      "The authority that has signed the provider's certificate, if it is your own.");
+      "Java's default truststore",
+      "The CA that signed the provider's certificate. Only needed for a private CA.");
 
   private OAuthSpec(Values values) {
     super(values);

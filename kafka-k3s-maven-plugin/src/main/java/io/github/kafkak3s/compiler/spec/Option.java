@@ -3,10 +3,10 @@ package io.github.kafkak3s.compiler.spec;
 import io.github.kafkak3s.core.diagnostics.Place;
 
 /**
- * A Kafka option under {@code config:}.
+ * A Kafka property under {@code config:}.
  *
- * @param text its value as Kafka reads it; a list in the file is joined by commas
- * @param keyPlace where its name stands
- * @param place where its value stands
+ * @param text the value as Kafka reads it; YAML lists are joined with commas
+ * @param keyPlace the source location of the name
+ * @param place the source location of the value
  */
 public record Option(String text, Place keyPlace, Place place) {}

@@ -6,39 +6,38 @@ import java.util.Locale;
 import java.util.Map;
 
 /**
- * One operation of a JSON patch (RFC 6902). Values are trees: maps with text keys, lists, text,
- * numbers, booleans, null.
+ * A JSON Patch operation (RFC 6902). Values are trees of maps, lists, strings, numbers, booleans
+ * and null.
  *
- * @param place where the operation stands
- * @param kind what it does
- * @param path JSON pointer (RFC 6901) of the value that it works on
- * @param from JSON pointer of the value that is moved or copied; empty text, the whole document,
- *     for the other kinds
- * @param value what is added, put in place or compared; null for the other kinds
+ * @param place the operation's source location
+ * @param kind the operation type
+ * @param path the JSON pointer (RFC 6901) of the target
+ * @param from the JSON pointer of the source for move and copy; otherwise empty
+ * @param value the operand of add, replace and test; otherwise null
  */
 public record PatchOperation(Place place, Kind kind, String path, String from, Object value) {
-  /** What an operation does. */
+  /** The operation type, the {@code op} member in RFC 6902. */
   public enum Kind {
-    /** Inserts into a list, or sets in a map. */
+    /** Inserts a list item or sets a map entry. */
     ADD,
-    /** Removes what is there. */
+    /** Removes an existing value. */
     REMOVE,
-    /** Puts a value in the place of one that is there. */
+    /** Replaces an existing value. */
     REPLACE,
     /** Removes a value and adds it elsewhere. */
     MOVE,
-    /** Adds a value that stands elsewhere. */
+    /** Copies a value to another path. */
     COPY,
-    /** Compares; the patch fails where the values differ. */
+    /** Fails the patch unless the target equals the value. */
     TEST;
 
-    /** Returns the RFC's word: {@code add}. */
+    /** Returns the RFC 6902 name, such as {@code add}. */
     public String word() {
       return name().toLowerCase(Locale.ROOT);
     }
   }
 
-  /** Returns the operation as the RFC writes it. */
+  /** Returns the operation as an RFC 6902 object. */
   public Map<String, Object> tree() {
     return Json.object("op", kind.word(), "path", path, "from", from, "value", value);
   }

@@ -17,7 +17,7 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 
-/** One of the {@code patches}: JSON Patch operations (RFC 6902) on one rendered object. */
+/** An entry of {@code spec.patches}: JSON Patch operations (RFC 6902) for one generated object. */
 public final class PatchSpec extends Fields<PatchSpec> {
   static final RecordType<PatchSpec> SHAPE =
       new RecordType<>("a JSON patch on one rendered object", PatchSpec::new);
@@ -27,7 +27,8 @@ public final class PatchSpec extends Fields<PatchSpec> {
   public static final Field<PatchSpec, List<Located<PatchOperation>>> PATCH = SHAPE.required(
       "patch",
       Types.listOf(new OperationType()),
-      "JSON Patch operations (RFC 6902), in order: op, path, value, from.");
+      "The JSON Patch operations (RFC 6902) to apply in order, each with `op`, `path` and,"
+          + " if needed, `value` or `from`.");
 
   private PatchSpec(Values values) {
     super(values);
@@ -38,9 +39,9 @@ public final class PatchSpec extends Fields<PatchSpec> {
     static final RecordType<Target> SHAPE = new RecordType<>("the object to change", Target::new);
 
     public static final Field<Target, String> KIND = SHAPE.required(
-        "kind", Types.text("a kind such as StatefulSet", "[A-Z][A-Za-z0-9]*"), "Its kind.");
+        "kind", Types.text("a kind such as StatefulSet", "[A-Z][A-Za-z0-9]*"), "The kind of the object.");
     public static final Field<Target, String> NAME =
-        SHAPE.required("name", FieldTypes.DNS_NAME, "Its name.");
+        SHAPE.required("name", FieldTypes.DNS_NAME, "The name of the object.");
 
     private Target(Values values) {
       super(values);

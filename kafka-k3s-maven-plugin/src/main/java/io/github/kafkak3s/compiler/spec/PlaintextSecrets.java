@@ -15,7 +15,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Set;
 
-/** Finds secrets that are written out. No message of this product repeats one. */
+/** Finds plaintext secrets in kafka.yaml. Messages never include the secret value. */
 public final class PlaintextSecrets {
   private static final String SECRET_NAME =
       "(?:.*[^A-Za-z0-9]|.*[a-z0-9](?=[A-Z])|)(?i:password|passwd|passphrase|token|credentials?"
@@ -25,7 +25,7 @@ public final class PlaintextSecrets {
       "(?i).*(?:password|passwd|passphrase|token|secret)=[^\\s$].*";
   private static final String REFERENCE = "(?s).*\\$\\{[A-Za-z0-9_.-]+:[^}]*}.*";
 
-  /** The endings of secrets' names, in lower case; no other name needs a closer look. */
+  /** The lower-case suffixes of secret names, used to skip the regular expression for most keys. */
   private static final List<String> ENDINGS = List.of(
       "password",
       "passwd",
@@ -39,7 +39,7 @@ public final class PlaintextSecrets {
 
   private PlaintextSecrets() {}
 
-  /** Adds a finding for each secret that stands in a tree. */
+  /** Reports each plaintext secret in a YAML tree. */
   static void find(YamlNode root, Findings findings) {
     find(root, "", root.place(), findings, Collections.newSetFromMap(new IdentityHashMap<>()));
   }
@@ -84,7 +84,7 @@ public final class PlaintextSecrets {
     return text.isBlank() || text.matches(REFERENCE);
   }
 
-  /** Adds the finding that something secret is written out. */
+  /** Reports the named value as a plaintext secret. */
   public static void report(String name, Place place, Findings findings) {
     findings.add(
         PLAIN_SECRET,

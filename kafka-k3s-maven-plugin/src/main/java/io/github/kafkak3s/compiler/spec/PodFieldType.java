@@ -21,14 +21,14 @@ import java.util.Optional;
 import java.util.TreeMap;
 
 /**
- * The type of a field of pods, as Kubernetes declares it. A value is read as a tree of the
- * manifest.
+ * The value type of a pod spec field, validated against the Kubernetes schema and parsed as a
+ * manifest tree.
  *
- * @param name the field's name
- * @param strict a type that checks more than Kubernetes' schema
+ * @param name the field name
+ * @param strict an optional type with stricter checks than the Kubernetes schema
  */
 record PodFieldType(String name, Optional<ValueType<?>> strict) implements ValueType<Object> {
-  /** Returns the fields of pods that Kubernetes declares. */
+  /** Returns the Kubernetes schema of a pod spec. */
   static ApiFields.Type pod() {
     return ApiFields.known()
         .kind("apps/v1", "StatefulSet")

@@ -6,39 +6,41 @@ import java.util.Map;
 import java.util.Optional;
 
 /**
- * The fields of kafka.yaml that pods have too: passed on unchanged, by the same names. A node pool
- * has all of them. The map of a helper, such as {@code metrics}, may {@link #declare} some; the
- * renderers and the source map take them from {@link Fields#podFields}.
+ * The kafka.yaml fields that are copied unchanged into pod specs. Node pools have all of them;
+ * other sections, such as {@code metrics}, can {@link #declare} a subset. Renderers and the source
+ * map read them from {@link Fields#podFields}.
  */
 public final class PodSpecFields {
   private static final List<Row> ALL = List.of(
-      new Row("nodeSelector", FieldTypes.LABELS, "Labels that a K3s node must have."),
+      new Row("nodeSelector", FieldTypes.LABELS, "The labels that a Kubernetes node must have to run the pods."),
       new Row(
           "tolerations",
           Types.listOf(TolerationSpec.SHAPE),
-          "Tolerations in addition to those that node-local volumes need."),
+          "Tolerations for the pods, in addition to the tolerations generated for"
+              + " node-local volumes."),
       new Row("priorityClassName", FieldTypes.DNS_NAME, "The priority class of the pods."),
-      new Row("hostAliases", null, "Additional entries of `/etc/hosts`."),
+      new Row("hostAliases", null, "Additional entries for `/etc/hosts` in the pods."),
       new Row(
           "topologySpreadConstraints",
           null,
-          "How the pods are spread over zones or other groups of K3s nodes, in addition to `spread`."));
+          "Constraints that spread the pods across zones or other topology domains, in"
+              + " addition to `spread`."));
 
   /**
-   * A field with the type that Kubernetes declares.
+   * A pod spec field, typed by the Kubernetes schema.
    *
-   * @param strict a type that checks more; may be null
+   * @param strict a type with stricter checks; may be null
    */
   private record Row(String name, ValueType<?> strict, String doc) {}
 
   private PodSpecFields() {}
 
-  /** Returns the names of all of them. */
+  /** Returns the names of all pass-through fields. */
   public static List<String> names() {
     return ALL.stream().map(Row::name).toList();
   }
 
-  /** Declares some of them among the fields of a map. */
+  /** Adds the named pod spec fields to a section. */
   static void declare(RecordType<?> map, List<String> names) {
     for (String name : names) {
       Row row = ALL.get(names().indexOf(name));
@@ -48,8 +50,8 @@ public final class PodSpecFields {
   }
 
   /**
-   * Returns those of the pod that applies topics and users. It runs where the first pool of brokers
-   * may: there the image is allowed, and may have been pulled.
+   * Returns the provisioner's scheduling fields. They come from the first broker pool, whose nodes
+   * are allowed to run the image and may have it cached.
    */
   public static Map<String, Located<Object>> ofProvision(KafkaSpec spec) {
     Map<String, Located<Object>> fields = spec.value(KafkaSpec.NODE_POOLS)

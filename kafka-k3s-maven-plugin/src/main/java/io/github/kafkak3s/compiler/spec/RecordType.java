@@ -22,9 +22,10 @@ import java.util.Set;
 import java.util.function.Function;
 
 /**
- * The declaration of a map: its fields declare themselves here, in the order of the reference page.
+ * The declaration of a kafka.yaml section. Fields appear on the reference page in declaration
+ * order.
  *
- * @param <M> what the map is read as
+ * @param <M> the class that the section is parsed into
  */
 final class RecordType<M extends Fields<M>> implements ValueType<M> {
   private final String title;
@@ -32,28 +33,28 @@ final class RecordType<M extends Fields<M>> implements ValueType<M> {
   private final List<Field<M, ?>> fields = new ArrayList<>();
 
   /**
-   * Begins a declaration.
+   * Creates a declaration without fields.
    *
-   * @param title what the map is, for the reference page
-   * @param build takes values that are complete and of the right types
+   * @param title a short description for the reference page
+   * @param build creates the section from validated values
    */
   RecordType(String title, Function<Values, M> build) {
     this.title = title;
     this.build = build;
   }
 
-  /** Declares a field that must be written. */
+  /** Declares a required field. */
   <T> Field<M, T> required(String name, ValueType<T> type, String doc) {
     return with(new Field<>(name, type, true, Optional.empty(), "", doc));
   }
 
-  /** Declares a field with the same default everywhere. */
+  /** Declares an optional field with a constant default. */
   <T> Field<M, T> optional(
       String name, ValueType<T> type, T fallback, String defaultWords, String doc) {
     return with(new Field<>(name, type, false, Optional.of(fallback), defaultWords, doc));
   }
 
-  /** Declares a field whose default depends on others, or that has none. */
+  /** Declares an optional field whose default is computed or absent. */
   <T> Field<M, T> optional(String name, ValueType<T> type, String defaultWords, String doc) {
     return with(new Field<>(name, type, false, Optional.empty(), defaultWords, doc));
   }
@@ -73,8 +74,7 @@ final class RecordType<M extends Fields<M>> implements ValueType<M> {
       return Types.wrong(node, "a map of fields", helpForNoMap(node), findings);
     }
     int before = findings.errorCount();
-    // By identity: a record's own hashCode is linked at run time, which costs more than the whole
-    // reading.
+    // Use identity: bootstrapping a record's hashCode takes longer than parsing the whole file.
     Map<Field<?, ?>, Located<?>> values = new IdentityHashMap<>();
     Set<String> meant = UnknownFields.report(this, map, findings);
     for (Field<M, ?> field : fields) {
@@ -101,7 +101,7 @@ final class RecordType<M extends Fields<M>> implements ValueType<M> {
     return Optional.of(read);
   }
 
-  /** Returns how a map is named in messages: {@code spec.nodePools.kafka}. */
+  /** Returns a map's path for messages, such as {@code spec.nodePools.kafka}. */
   static String where(YamlNode map) {
     String path = String.join(".", JsonPointer.tokens(map.pointer()));
     return path.isEmpty() ? "kafka.yaml" : path;
@@ -149,7 +149,7 @@ final class RecordType<M extends Fields<M>> implements ValueType<M> {
     return schema;
   }
 
-  /** A map of which no field must be written may be absent. */
+  /** Returns an empty section, so that an omitted section yields the defaults of its fields. */
   @Override
   public Optional<M> absent(Place place) {
     return Optional.of(build.apply(new Values(place, Map.of(), Map.of())));

@@ -17,13 +17,14 @@ public final class ResourcesSpec extends Fields<ResourcesSpec> {
           AMOUNTS,
           Map.of(),
           "cpu 500m; memory 1Gi with the broker role, else 512Mi",
-          "What a K3s node must have available for the pod; merged with the default key by key.");
+          "The resource requests of the Kafka container. Omitted resources keep their"
+              + " defaults.");
   public static final Field<ResourcesSpec, Map<String, Located<Quantity>>> LIMITS = SHAPE.optional(
       "limits",
       AMOUNTS,
       Map.of(),
       "memory 1Gi with the broker role, else 512Mi",
-      "What the container may use; merged with the default key by key.");
+      "The resource limits of the Kafka container. Omitted resources keep their defaults.");
 
   private ResourcesSpec(Values values) {
     super(values);

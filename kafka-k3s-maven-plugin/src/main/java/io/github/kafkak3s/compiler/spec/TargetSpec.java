@@ -10,7 +10,10 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 
-/** {@code target}: the K3s cluster that the bundle is for. It is in no manifest. */
+/**
+ * The {@code target} section, which describes the K3s cluster that the bundle is deployed to. It is
+ * not written to any manifest.
+ */
 public final class TargetSpec extends Fields<TargetSpec> {
   static final RecordType<TargetSpec> SHAPE = new RecordType<>("the K3s cluster", TargetSpec::new);
 
@@ -18,23 +21,25 @@ public final class TargetSpec extends Fields<TargetSpec> {
       "kubernetes",
       Types.text("a Kubernetes version such as 1.35", "1\\.[0-9]{1,3}"),
       "unknown",
-      "Its Kubernetes version.");
+      "The cluster's Kubernetes version.");
   public static final Field<TargetSpec, Nodes> NODES = SHAPE.optional(
       "nodes",
       new NodesType(Types.listOf(K3sNode.SHAPE)),
       "unknown",
-      "Its nodes: `{servers: 1, agents: 2}`, or a list of nodes.");
+      "The cluster's Kubernetes nodes, as counts such as `{servers: 1, agents: 2}` or as a"
+          + " list.");
   public static final Field<TargetSpec, String> LOAD_BALANCER = SHAPE.optional(
       "loadBalancer",
       Types.text("servicelb, other or none", "servicelb|other|none"),
       "servicelb",
-      "What implements Services of type LoadBalancer: servicelb, other or none.");
+      "The implementation of LoadBalancer Services: `servicelb` (built into K3s), `other`"
+          + " or `none`.");
 
   private TargetSpec(Values values) {
     super(values);
   }
 
-  /** The nodes of a K3s cluster: counted, or one by one. */
+  /** The nodes of a K3s cluster, given as counts or as a list. */
   public record Nodes(int servers, int agents, List<Located<K3sNode>> listed) {}
 
   /** One K3s node. */
@@ -42,28 +47,28 @@ public final class TargetSpec extends Fields<TargetSpec> {
     static final RecordType<K3sNode> SHAPE = new RecordType<>("a K3s node", K3sNode::new);
 
     public static final Field<K3sNode, String> NAME =
-        SHAPE.required("name", FieldTypes.DNS_NAME, "Its name.");
+        SHAPE.required("name", FieldTypes.DNS_NAME, "The node's name.");
     public static final Field<K3sNode, String> ROLE = SHAPE.optional(
         "role",
         Types.text("server or agent", "server|agent"),
         "agent",
         "agent",
-        "server or agent.");
+        "The node's K3s role: server or agent.");
     public static final Field<K3sNode, String> ZONE =
-        SHAPE.optional("zone", FieldTypes.LABEL_VALUE, "none", "Its zone.");
+        SHAPE.optional("zone", FieldTypes.LABEL_VALUE, "none", "The node's zone.");
     public static final Field<K3sNode, String> ARCH = SHAPE.optional(
         "arch",
         Types.text("an architecture such as amd64 or arm64", "[a-z0-9]+"),
         "amd64",
-        "Its architecture.");
+        "The node's CPU architecture.");
     public static final Field<K3sNode, Quantity> CPU =
-        SHAPE.optional("cpu", FieldTypes.QUANTITY, "unknown", "Its CPU cores.");
+        SHAPE.optional("cpu", FieldTypes.QUANTITY, "unknown", "The node's CPU cores.");
     public static final Field<K3sNode, Quantity> MEMORY =
-        SHAPE.optional("memory", FieldTypes.QUANTITY, "unknown", "Its memory.");
+        SHAPE.optional("memory", FieldTypes.QUANTITY, "unknown", "The node's memory.");
     public static final Field<K3sNode, Quantity> DISK =
-        SHAPE.optional("disk", FieldTypes.QUANTITY, "unknown", "Its disk for volumes.");
+        SHAPE.optional("disk", FieldTypes.QUANTITY, "unknown", "The node's disk space for volumes.");
     public static final Field<K3sNode, Boolean> SCHEDULABLE =
-        SHAPE.optional("schedulable", Types.bool(), true, "true", "Whether pods may run on it.");
+        SHAPE.optional("schedulable", Types.bool(), true, "true", "Whether pods can be scheduled on the node.");
 
     private K3sNode(Values values) {
       super(values);
@@ -72,11 +77,11 @@ public final class TargetSpec extends Fields<TargetSpec> {
 
   private static final class Counted extends Fields<Counted> {
     private static final RecordType<Counted> SHAPE =
-        new RecordType<>("numbers of K3s nodes", Counted::new);
+        new RecordType<>("K3s node counts", Counted::new);
     private static final Field<Counted, Integer> SERVERS =
-        SHAPE.optional("servers", Types.whole(0, 1000), 0, "0", "How many K3s servers.");
+        SHAPE.optional("servers", Types.whole(0, 1000), 0, "0", "The number of K3s servers.");
     private static final Field<Counted, Integer> AGENTS =
-        SHAPE.optional("agents", Types.whole(0, 1000), 0, "0", "How many K3s agents.");
+        SHAPE.optional("agents", Types.whole(0, 1000), 0, "0", "The number of K3s agents.");
 
     private Counted(Values values) {
       super(values);

@@ -1,6 +1,6 @@
 package io.github.kafkak3s.compiler.spec;
 
-/** {@code tls}: where the brokers' and controllers' certificate comes from. */
+/** The {@code tls} section: the source of the brokers' and controllers' certificate. */
 public final class TlsSpec extends Fields<TlsSpec> {
   static final RecordType<TlsSpec> SHAPE =
       new RecordType<>("the certificate: secret or certManager", TlsSpec::new);
@@ -9,28 +9,29 @@ public final class TlsSpec extends Fields<TlsSpec> {
       "secret",
       FieldTypes.DNS_NAME,
       "none",
-      "A Secret with `tls.crt`, `tls.key` and `ca.crt`, as cert-manager writes it and `mvn"
-          + " kafka-k3s:secrets` makes it.");
+      "The name of a Secret with `tls.crt`, `tls.key` and `ca.crt`, as created by"
+          + " cert-manager or `mvn kafka-k3s:secrets`.");
   public static final Field<TlsSpec, CertManager> CERT_MANAGER = SHAPE.optional(
       "certManager",
       CertManager.SHAPE,
       "none",
-      "The cert-manager issuer that signs the certificate. The bundle then contains a Certificate"
-          + " with every name of the cluster.");
+      "The cert-manager issuer that signs the certificate. The bundle then contains a"
+          + " Certificate for all host names of the cluster.");
   public static final Field<TlsSpec, Plaintext> PLAINTEXT = SHAPE.optional(
       "plaintext",
       Types.choice(Plaintext.values()),
       Plaintext.CLOSED,
       "closed",
-      "For a running cluster that had no `tls`, which takes three rolling updates: `used` (TLS"
-          + " listeners are opened; brokers and controllers still use plaintext), `open` (they use"
-          + " TLS; clients may still use plaintext), `closed`.");
+      "Migrates a running plaintext cluster to TLS in three rolling updates. `used` opens"
+          + " the TLS listeners while Kafka nodes still use plaintext. `open` switches the nodes"
+          + " to TLS while clients may still use plaintext. `closed` removes the plaintext"
+          + " listeners.");
 
   private TlsSpec(Values values) {
     super(values);
   }
 
-  /** The steps of a running cluster from plaintext to TLS. */
+  /** The steps for migrating a running cluster from plaintext to TLS. */
   public enum Plaintext {
     /** Brokers and controllers use plaintext; the TLS listeners are open. */
     USED,
@@ -40,10 +41,10 @@ public final class TlsSpec extends Fields<TlsSpec> {
     CLOSED
   }
 
-  /** An issuer of cert-manager. */
+  /** A cert-manager issuer. */
   public static final class CertManager extends Fields<CertManager> {
     private static final RecordType<CertManager> SHAPE =
-        new RecordType<>("an issuer of cert-manager", CertManager::new);
+        new RecordType<>("a cert-manager issuer", CertManager::new);
 
     public static final Field<CertManager, String> ISSUER =
         SHAPE.required("issuer", FieldTypes.DNS_NAME, "The name of the issuer.");
@@ -52,7 +53,8 @@ public final class TlsSpec extends Fields<TlsSpec> {
         Types.text("Issuer or ClusterIssuer", "([A-Z][A-Za-z0-9]*)?Issuer"),
         "Issuer",
         "Issuer",
-        "`Issuer`, in the same namespace, or `ClusterIssuer`; with `group` its kind, such as `StepClusterIssuer`.");
+        "The issuer's kind: `Issuer` (in the same namespace) or `ClusterIssuer`. With"
+            + " `group`, use the external issuer's kind, such as `StepClusterIssuer`.");
     public static final Field<CertManager, String> GROUP = SHAPE.optional(
         "group",
         FieldTypes.DNS_NAME,

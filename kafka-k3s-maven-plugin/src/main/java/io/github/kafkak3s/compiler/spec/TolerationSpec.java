@@ -4,7 +4,7 @@ import static io.github.kafkak3s.core.diagnostics.InputRules.WRONG_TYPE;
 
 import io.github.kafkak3s.core.diagnostics.Findings;
 
-/** One of a pool's {@code tolerations}, checked as the API server does. */
+/** An entry of a pool's {@code tolerations}, validated with the API server's rules. */
 public final class TolerationSpec extends Fields<TolerationSpec> {
   static final RecordType<TolerationSpec> SHAPE =
       new RecordType<>("a toleration", TolerationSpec::new);
@@ -15,15 +15,15 @@ public final class TolerationSpec extends Fields<TolerationSpec> {
       "operator",
       Types.text("Exists or Equal", "Exists|Equal"),
       "Equal, as in Kubernetes",
-      "Exists or Equal.");
+      "How the taint's value is matched: Exists or Equal.");
   public static final Field<TolerationSpec, String> VALUE =
-      SHAPE.optional("value", FieldTypes.LABEL_VALUE, "none", "The taint's value, for Equal.");
+      SHAPE.optional("value", FieldTypes.LABEL_VALUE, "none", "The taint's value, if the operator is Equal.");
   public static final Field<TolerationSpec, String> EFFECT = SHAPE.optional(
       "effect",
       Types.text(
           "NoSchedule, PreferNoSchedule or NoExecute", "NoSchedule|PreferNoSchedule|NoExecute"),
       "every effect",
-      "NoSchedule, PreferNoSchedule or NoExecute.");
+      "The taint effect to tolerate: NoSchedule, PreferNoSchedule or NoExecute.");
   public static final Field<TolerationSpec, Integer> SECONDS = SHAPE.optional(
       "tolerationSeconds",
       Types.whole(0, Integer.MAX_VALUE),

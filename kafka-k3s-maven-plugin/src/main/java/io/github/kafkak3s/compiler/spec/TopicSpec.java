@@ -7,9 +7,11 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 
-/** One of the {@code topics}. */
+/** An entry of {@code spec.topics}. */
 public final class TopicSpec extends Fields<TopicSpec> {
-  /** The name of a topic, by Kafka's own rule ({@code org.apache.kafka.common.internals.Topic}). */
+  /**
+   * A topic name, validated with Kafka's rules ({@code org.apache.kafka.common.internals.Topic}).
+   */
   static final ValueType<String> NAME = new Name();
 
   static final RecordType<TopicSpec> SHAPE = new RecordType<>("a topic", TopicSpec::new);
@@ -18,41 +20,41 @@ public final class TopicSpec extends Fields<TopicSpec> {
       "partitions",
       Types.whole(1, 10_000),
       "`num.partitions` when the topic is created",
-      "How many partitions. An existing topic gets additional partitions; fewer are an error, since"
-          + " Kafka cannot remove partitions.");
+      "The number of partitions. Increasing it adds partitions to an existing topic."
+          + " Decreasing it is an error, because Kafka cannot remove partitions.");
   public static final Field<TopicSpec, Integer> REPLICATION_FACTOR = SHAPE.optional(
       "replicationFactor",
       Types.whole(1, 1000),
       "`default.replication.factor` when the topic is created",
-      "The replication factor. An existing topic gets the replicas that it lacks. If it has more,"
-          + " remove them with kafka-reassign-partitions.");
+      "The replication factor. Increasing it adds replicas to an existing topic. To"
+          + " decrease it, remove the replicas with kafka-reassign-partitions.");
   public static final Field<TopicSpec, Map<String, Option>> CONFIG = SHAPE.optional(
       "config",
       FieldTypes.OPTIONS,
       Map.of(),
       "none",
-      "Topic options by Kafka's own names, checked against the release. All others have the cluster's"
-          + " default: an option that was set by hand is removed.");
+      "Topic config properties, validated against the Kafka version. All other properties"
+          + " use the cluster's defaults, so overrides set by hand are removed.");
   public static final Field<TopicSpec, State> STATE = SHAPE.optional(
       "state",
       Types.choice(State.values()),
       "the topic exists",
-      "`absent` deletes the topic and its records. A topic that is removed from kafka.yaml is not"
-          + " deleted.");
+      "Set to `absent` to delete the topic and its records. Removing a topic from"
+          + " kafka.yaml does not delete it.");
 
   private TopicSpec(Values values) {
     super(values);
   }
 
-  /** The state of a topic that does not simply exist. */
+  /** The optional {@code state} of a topic. Without it, the topic is created. */
   public enum State {
-    /** It is deleted, with its records. */
+    /** The topic and its records are deleted. */
     ABSENT
   }
 
   private record Name() implements ValueType.Scalar<String> {
     private static final String SYNTAX = "[a-zA-Z0-9._-]{1,249}";
-    /** Kafka makes these itself, from its own options. */
+    /** Kafka's internal topics, which are configured through broker properties. */
     private static final Set<String> INTERNAL = Set.of(
         "__consumer_offsets", "__transaction_state", "__share_group_state", "__cluster_metadata");
 
@@ -77,7 +79,7 @@ public final class TopicSpec extends Fields<TopicSpec> {
       return Optional.of(name);
     }
 
-    /** Proposes a name only where its words are known: no letter is replaced. */
+    /** Suggests a valid name if only separators need replacing. */
     private static String help(String name) {
       if (name.matches("[a-zA-Z0-9._-]{0,249}\\*")) {
         return "write the whole name of each topic. A prefix belongs to the ACLs of a user: reads: [%s]"

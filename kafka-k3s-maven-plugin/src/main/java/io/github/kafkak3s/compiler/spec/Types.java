@@ -23,31 +23,34 @@ import java.util.Optional;
 import java.util.function.Supplier;
 import java.util.regex.Pattern;
 
-/** The general value types of the language. Types are decided here, never by YAML's guess. */
+/**
+ * The generic value types of kafka.yaml. A value's type comes from its field declaration, not from
+ * YAML's implicit typing.
+ */
 final class Types {
   private Types() {}
 
-  /** Any text of one line or more, as written; a number such as {@code 4.10} stays the text. */
+  /** Any string, kept as written: {@code 4.10} is not converted to a number. */
   static ValueType<String> text() {
     return new Text("text", "", Text.ANYTHING, WRONG_TYPE, 4096);
   }
 
-  /** Text that matches a pattern as a whole. */
+  /** A string that fully matches a pattern. */
   static ValueType<String> text(String words, String pattern) {
     return text(words, "", pattern);
   }
 
-  /** Text that matches a pattern as a whole, with a name that the reference page defines. */
+  /** A string that fully matches a pattern, listed as a named type on the reference page. */
   static ValueType<String> text(String name, String definition, String pattern) {
     return new Text(name, definition, pattern, WRONG_TYPE, 4096);
   }
 
-  /** A name that matches a pattern as a whole; a fault is KK0006. */
+  /** A name that fully matches a pattern. Violations are reported as KK0006. */
   static ValueType<String> name(String name, String definition, String pattern, int maxLength) {
     return new Text(name, definition, pattern, INVALID_NAME, maxLength);
   }
 
-  /** Reports a text that is none of what a field takes; returns nothing. */
+  /** Reports a scalar that the field does not accept, and returns empty. */
   static <T> Optional<T> isNot(
       YamlScalar scalar, String words, String help, Rule rule, Findings findings) {
     boolean isPlaceholder =
@@ -63,7 +66,9 @@ final class Types {
     return Optional.empty();
   }
 
-  /** The pattern is compiled where a text is read: a file uses few of the language's types. */
+  /**
+   * A string type. The pattern is compiled on use, because a typical file needs few of the types.
+   */
   private record Text(String name, String definition, String pattern, Rule rule, int maxLength)
       implements ValueType.Scalar<String> {
     private static final String ANYTHING = "(?s).*";
@@ -92,7 +97,7 @@ final class Types {
 
     @Override
     public Map<String, Object> schema(boolean partial) {
-      // Editors guess a number where we read text (version: 4.10), so they must let both pass.
+      // Editors parse values such as version: 4.10 as numbers, so the schema must accept those too.
       Map<String, Object> schema = Json.object("type", List.of("string", "number", "boolean"));
       if (!pattern.equals(ANYTHING)) {
         schema.put("pattern", "^(?:" + pattern + ")$");
@@ -101,7 +106,7 @@ final class Types {
     }
   }
 
-  /** A whole number in a range, in decimal digits and without quotes. */
+  /** An unquoted decimal integer within a range. */
   static ValueType<Integer> whole(int min, int max) {
     return new Whole(min, max);
   }
@@ -142,8 +147,8 @@ final class Types {
   }
 
   /**
-   * {@code true} or {@code false}, also {@code True} and {@code TRUE}, as YAML 1.2 has them; not
-   * YAML 1.1's yes, no, on and off, which editors read as text.
+   * A YAML 1.2 boolean, such as {@code true}, {@code True} or {@code TRUE}. YAML 1.1's yes, no, on
+   * and off are rejected because editors treat them as strings.
    */
   static ValueType<Boolean> bool() {
     Map<String, Boolean> meanings = Map.of(
@@ -151,7 +156,7 @@ final class Types {
     return new Choice<>(meanings, List.of("true", "false"), true);
   }
 
-  /** One of the given values, by its name in lower case, with hyphens. */
+  /** One of the given enum constants, written in lower case with hyphens. */
   @SafeVarargs
   static <E extends Enum<E>> ValueType<E> choice(E... values) {
     Map<String, E> words = new LinkedHashMap<>();
@@ -161,7 +166,7 @@ final class Types {
     return choice(words);
   }
 
-  /** One of the given words, which is passed on as it is. */
+  /** One of the given strings, returned unchanged. */
   static ValueType<String> oneOf(String... words) {
     Map<String, String> meanings = new LinkedHashMap<>();
     for (String word : words) {
@@ -170,7 +175,9 @@ final class Types {
     return choice(meanings);
   }
 
-  /** One of the given words, each with its meaning; in the order of the pairs. */
+  /**
+   * One of the map's keys, parsed to the corresponding value. Messages list the keys in map order.
+   */
   static <T> ValueType<T> choice(Map<String, T> words) {
     return new Choice<>(words, List.copyOf(words.keySet()), false);
   }
@@ -253,7 +260,7 @@ final class Types {
     }
   }
 
-  /** A map whose keys are names of the user's choice; the values are located at their keys. */
+  /** A map with user-defined keys. Each value's source location is its key. */
   static <T> ValueType<Map<String, Located<T>>> mapOf(ValueType<String> key, ValueType<T> value) {
     return new MapOf<>(key, value);
   }
@@ -296,7 +303,10 @@ final class Types {
       return schema;
     }
 
-    /** Returns whether a field is in the place of a name: beside the name, or without one. */
+    /**
+     * Reports a field that appears at the level of the entry names, and returns whether there was
+     * one.
+     */
     private boolean isNotIndented(YamlMap map, Findings findings) {
       YamlMap.Entry named = null;
       for (YamlMap.Entry entry : map.entries()) {
@@ -323,7 +333,10 @@ final class Types {
       return false;
     }
 
-    /** Returns whether a value has a field of this map's values, or is empty. */
+    /**
+     * Returns whether a node looks like an entry: it is empty or has one of the entry type's
+     * fields.
+     */
     private boolean isItem(YamlNode node) {
       return node instanceof YamlScalar scalar && scalar.isNull()
           || node instanceof YamlMap map
@@ -352,7 +365,7 @@ final class Types {
     }
   }
 
-  /** A type that is made when a value is read: a file uses a small part of the language. */
+  /** A lazily created type. A typical file uses few types, so this saves startup time. */
   static <T> ValueType<T> whenUsed(Supplier<ValueType<T>> type) {
     return new WhenUsed<>(type);
   }
@@ -389,7 +402,7 @@ final class Types {
     }
   }
 
-  /** Adds the finding that a value is not of a type at all, and returns nothing. */
+  /** Reports a node of the wrong YAML type, and returns empty. */
   static <T> Optional<T> wrong(YamlNode node, String words, Findings findings) {
     String help = node instanceof YamlScalar scalar
         ? NearEntry.of(scalar.text()).map(entry -> "write " + entry).orElse("")
@@ -397,7 +410,7 @@ final class Types {
     return wrong(node, words, help, findings);
   }
 
-  /** Does the same with a help of the caller's. */
+  /** Reports a node of the wrong YAML type with the given help text, and returns empty. */
   static <T> Optional<T> wrong(YamlNode node, String words, String help, Findings findings) {
     findings.add(
         WRONG_TYPE, node.place(), "this must be %s, not %s".formatted(words, node.kind()), help);

@@ -17,12 +17,15 @@ import java.util.Optional;
 import java.util.Set;
 
 /**
- * Reports the fields that a map does not have, and what was probably meant.
+ * Reports unknown fields in a map and suggests corrections.
  *
- * @param names the fields that it may have
+ * @param names the allowed fields
  */
 record UnknownFields(RecordType<?> shape, YamlMap map, List<String> names) {
-  /** What Strimzi, Bitnami's chart and Kubernetes call fields of this language. */
+  /**
+   * Maps field names from Strimzi, the Bitnami chart and Kubernetes to their kafka.yaml
+   * equivalents.
+   */
   private static final Map<String, String> OTHER_NAMES = Map.of(
       "replicas", "replicationFactor",
       "replicaCount", "replicas",
@@ -36,7 +39,10 @@ record UnknownFields(RecordType<?> shape, YamlMap map, List<String> names) {
   private static final List<String> OF_THE_FILE =
       List.of("apiVersion", "kind", "metadata", "spec", KafkaFileReader.ENVIRONMENTS);
 
-  /** Reports them; returns the fields that were probably meant, and so are not missing. */
+  /**
+   * Reports the unknown fields. Returns the fields that were probably intended, which should not
+   * also be reported as missing.
+   */
   static Set<String> report(RecordType<?> shape, YamlMap map, Findings findings) {
     List<String> names = shape.names();
     for (YamlMap.Entry entry : map.entries()) {
@@ -85,7 +91,9 @@ record UnknownFields(RecordType<?> shape, YamlMap map, List<String> names) {
         help);
   }
 
-  /** Returns the name of this map, where that is a field of the spec in the place of a pool. */
+  /**
+   * Returns this map's name if it is a {@code spec} field that is indented as if it were a pool.
+   */
   private Optional<String> fieldOfSpec() {
     List<String> path = JsonPointer.tokens(map.pointer());
     return path.size() == 3
@@ -100,7 +108,7 @@ record UnknownFields(RecordType<?> shape, YamlMap map, List<String> names) {
     return Optional.ofNullable(OTHER_NAMES.get(name)).filter(names::contains);
   }
 
-  /** Returns where a field belongs that is right, but not here. */
+  /** Returns a hint for a valid field that is in the wrong section. */
   private Optional<String> elsewhere(YamlMap.Entry entry) {
     String name = entry.name();
     if (entry.value() instanceof YamlMap item && !item.entries().isEmpty()) {
@@ -116,7 +124,7 @@ record UnknownFields(RecordType<?> shape, YamlMap map, List<String> names) {
         : below(name).or(() -> ofLevelsAbove(name)).or(() -> ofPods(name));
   }
 
-  /** Returns the field whose named items have all fields of a map: {@code topics}. */
+  /** Returns the field, such as {@code topics}, whose entries accept all keys of the given map. */
   private Optional<String> fieldOfItems(YamlMap item) {
     for (Field<?, ?> field : shape.fields()) {
       RecordType<?> items = field.type().shapes().get(".<name>");
@@ -128,7 +136,9 @@ record UnknownFields(RecordType<?> shape, YamlMap map, List<String> names) {
     return Optional.empty();
   }
 
-  /** Returns the nearest map below that has a field; lists are left out. */
+  /**
+   * Returns a hint naming the nearest nested section that has the field. Lists are not searched.
+   */
   private Optional<String> below(String name) {
     Map<String, RecordType<?>> level = new LinkedHashMap<>(Map.of("", shape));
     while (!level.isEmpty()) {
@@ -151,7 +161,7 @@ record UnknownFields(RecordType<?> shape, YamlMap map, List<String> names) {
     return Optional.empty();
   }
 
-  /** Returns the spec or the file, where this map is the spec or an item of one of its fields. */
+  /** Returns a hint if the field belongs to {@code spec} or to the top level. */
   private Optional<String> ofLevelsAbove(String name) {
     List<String> path = JsonPointer.tokens(map.pointer());
     if (path.isEmpty() || !path.get(0).equals("spec") || path.size() > 3) {
@@ -169,7 +179,9 @@ record UnknownFields(RecordType<?> shape, YamlMap map, List<String> names) {
     return Optional.of("%s has a field \"%s\"".formatted(where, name));
   }
 
-  /** Returns a hint at patches, for a field of pods or containers that kafka.yaml does not have. */
+  /**
+   * Suggests {@code spec.patches} for a pod or container field that kafka.yaml does not support.
+   */
   private Optional<String> ofPods(String name) {
     if (name.startsWith("imagePull")) {
       return has("spec.image", name.replace("imagePull", "pull"));

@@ -4,11 +4,14 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 
-/** One of the {@code users}. */
+/** An entry of {@code spec.users}. */
 public final class UserSpec extends Fields<UserSpec> {
-  /** The names that are part of the name of a Secret as they are. */
+  /** Matches user names that can appear unescaped in a Secret name. */
   public static final String KUBERNETES_NAME = FieldTypes.SUBDOMAIN;
-  /** A name that Kafka's tools, files, certificates and the state of the Job all allow. */
+  /**
+   * A user name that is safe in Kafka's tools, file names, certificates and the provisioner's state
+   * file.
+   */
   static final ValueType<String> NAME = Types.name(
       "a user name",
       "letters, digits, '.', '_', '-' and '@', at most 63 characters",
@@ -32,35 +35,37 @@ public final class UserSpec extends Fields<UserSpec> {
       PATTERNS,
       List.of(),
       "none",
-      "Topics that it reads. `orders.*` means every topic whose name starts with `orders.`.");
+      "The topics that the user may read. `orders.*` matches every topic whose name starts"
+          + " with `orders.`.");
   public static final Field<UserSpec, List<Located<String>>> WRITES =
-      SHAPE.optional("writes", PATTERNS, List.of(), "none", "Topics that it writes.");
+      SHAPE.optional("writes", PATTERNS, List.of(), "none", "The topics that the user may write to.");
   public static final Field<UserSpec, List<Located<String>>> GROUPS = SHAPE.optional(
       "groups",
       PATTERNS,
-      "the user's own name, where it reads without `streams` and `connect`",
-      "Consumer groups that it uses.");
+      "the user's name, if it has `reads` but neither `streams` nor `connect`",
+      "The consumer groups that the user may join.");
   public static final Field<UserSpec, List<Located<String>>> TRANSACTIONS = SHAPE.optional(
-      "transactions", PATTERNS, List.of(), "none", "Transactional ids that it uses.");
+      "transactions", PATTERNS, List.of(), "none", "The transactional ids that the user may use.");
   public static final Field<UserSpec, String> STREAMS = SHAPE.optional(
       "streams",
       GROUP_ID,
       "none",
-      "The `application.id` of a Kafka Streams application. Allows its group, its internal topics and"
-          + " transactions; `reads` and `writes` name all other topics.");
+      "The `application.id` of a Kafka Streams application. Grants access to its consumer"
+          + " group, internal topics and transactional ids. List all other topics under `reads`"
+          + " and `writes`.");
   public static final Field<UserSpec, String> CONNECT = SHAPE.optional(
       "connect",
       GROUP_ID,
       "none",
-      "The `group.id` of Kafka Connect workers. Allows it, the groups of sink connectors, transactions,"
-          + " and the topics `<group.id>-configs`, `-offsets` and `-status`; `reads` and `writes` name"
-          + " the topics of connectors.");
+      "The `group.id` of Kafka Connect workers. Grants access to that group, sink connector"
+          + " groups, transactional ids, and the topics `<group.id>-configs`, `-offsets` and"
+          + " `-status`. List the connectors' topics under `reads` and `writes`.");
   public static final Field<UserSpec, List<Located<Acl>>> ACLS = SHAPE.optional(
       "acls",
       Types.listOf(Acl.SHAPE),
       List.of(),
       "none",
-      "Further ACLs: `{operations: [describe], resource: group, name: \"*\"}`.");
+      "Additional ACLs, such as `{operations: [describe], resource: group, name: \"*\"}`.");
   public static final Field<UserSpec, Map<String, Located<Integer>>> QUOTAS = SHAPE.optional(
       "quotas",
       Types.mapOf(
@@ -71,34 +76,34 @@ public final class UserSpec extends Fields<UserSpec> {
           Types.whole(1, Integer.MAX_VALUE)),
       Map.of(),
       "none",
-      "Quotas by Kafka's own names: `{producer_byte_rate: 10485760}`.");
+      "Kafka client quotas, such as `{producer_byte_rate: 10485760}`.");
   public static final Field<UserSpec, Boolean> SUPER_USER = SHAPE.optional(
-      "superUser", Types.bool(), false, "false", "Whether it is allowed everything.");
+      "superUser", Types.bool(), false, "false", "Whether the user is granted all operations on all resources.");
   public static final Field<UserSpec, String> NAMESPACE = SHAPE.optional(
       "namespace",
       FieldTypes.DNS_LABEL,
-      "that of the cluster",
-      "The namespace of its application: `mvn kafka-k3s:secrets` makes a copy of its Secret for it.");
+      "the cluster's namespace",
+      "The namespace of the user's application. `mvn kafka-k3s:secrets` writes a copy of"
+          + " the user's Secret for that namespace.");
   public static final Field<UserSpec, State> STATE = SHAPE.optional(
       "state",
       Types.choice(State.values()),
       "the user exists",
-      "`absent` deletes its credentials, ACLs and quotas. A user that is removed from kafka.yaml is"
-          + " not deleted.");
+      "Set to `absent` to delete the user's credentials, ACLs and quotas. Removing a user"
+          + " from kafka.yaml does not delete it.");
 
   private UserSpec(Values values) {
     super(values);
   }
 
-  /** The state of a user that does not simply exist. */
+  /** The optional {@code state} of a user. Without it, the user is created. */
   public enum State {
-    /** Its credentials, ACLs and quotas are deleted. */
+    /** The user's credentials, ACLs and quotas are deleted. */
     ABSENT
   }
 
-  /** The type of the resource of an ACL, by Kafka's own names. */
+  /** A Kafka ACL resource type. */
   public enum Resource {
-    /** Topics. */
     TOPIC(
         Operation.READ,
         Operation.WRITE,
@@ -115,7 +120,6 @@ public final class UserSpec extends Fields<UserSpec> {
         Operation.DESCRIBE,
         Operation.DESCRIBE_CONFIGS,
         Operation.ALTER_CONFIGS),
-    /** Transactional ids. */
     TRANSACTIONAL_ID(Operation.WRITE, Operation.DESCRIBE, Operation.TWO_PHASE_COMMIT),
     /** The cluster as a whole. */
     CLUSTER(
@@ -134,51 +138,40 @@ public final class UserSpec extends Fields<UserSpec> {
     }
 
     /**
-     * Returns whether the resource type has an operation (4.3's
-     * {@code AclEntry.supportedOperations}).
+     * Returns whether this resource type supports the operation, per {@code
+     * AclEntry.supportedOperations} in Kafka 4.3.
      */
     public boolean takes(Operation operation) {
       return operation == Operation.ALL || operations.contains(operation);
     }
   }
 
-  /** The operation of an ACL, by Kafka's own names. */
+  /** A Kafka ACL operation. */
   public enum Operation {
-    /** Everything. */
     ALL,
-    /** Reading. */
     READ,
-    /** Writing. */
     WRITE,
-    /** Creation. */
     CREATE,
-    /** Deletion. */
     DELETE,
-    /** Changes. */
     ALTER,
-    /** Looking at what there is. */
     DESCRIBE,
-    /** Actions of the cluster. */
     CLUSTER_ACTION,
-    /** Looking at options. */
     DESCRIBE_CONFIGS,
-    /** Changing options. */
     ALTER_CONFIGS,
-    /** Idempotent writing. */
     IDEMPOTENT_WRITE,
     /** Transactions that an external coordinator commits (KIP-939; Kafka 4.1 and later). */
     TWO_PHASE_COMMIT
   }
 
-  /** Whether a permission allows or denies, by Kafka's own names. */
+  /** Whether an ACL allows or denies its operations. */
   public enum PermissionType {
     /** The operations are allowed. */
     ALLOW,
-    /** The operations are denied, whatever else is allowed. */
+    /** The operations are denied, overriding any allow rule. */
     DENY
   }
 
-  /** An ACL. */
+  /** An entry of a user's {@code acls}. */
   public static final class Acl extends Fields<Acl> {
     private static final RecordType<Acl> SHAPE = new RecordType<>("an ACL", Acl::new);
 
@@ -187,11 +180,12 @@ public final class UserSpec extends Fields<UserSpec> {
         Types.choice(PermissionType.values()),
         PermissionType.ALLOW,
         "allow",
-        "`deny` takes precedence over everything that is allowed, also to a super user.");
+        "Whether the ACL allows or denies. `deny` overrides all allow rules, including"
+            + " `superUser`.");
     public static final Field<Acl, List<Located<Operation>>> OPERATIONS = SHAPE.required(
         "operations",
         Types.listOf(Types.choice(Operation.values())),
-        "The operations, by Kafka's own names. `two-phase-commit` exists from Kafka 4.1 on.");
+        "The Kafka ACL operations. `two-phase-commit` requires Kafka 4.1 or later.");
     public static final Field<Acl, Resource> RESOURCE =
         SHAPE.required("resource", Types.choice(Resource.values()), "The type of the resource.");
     public static final Field<Acl, String> RESOURCE_NAME = SHAPE.optional(
@@ -201,7 +195,7 @@ public final class UserSpec extends Fields<UserSpec> {
             "a name, `*` for every name, or a prefix and `*`: `orders.*`",
             "[!-~]+"),
         "*",
-        "every one",
+        "all resources of the type",
         "The name of the resource.");
     public static final Field<Acl, String> CLIENT = SHAPE.optional(
         "host",

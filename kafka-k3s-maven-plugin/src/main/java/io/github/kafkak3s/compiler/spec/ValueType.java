@@ -8,60 +8,58 @@ import java.util.Map;
 import java.util.Optional;
 
 /**
- * What values a field takes: reads them, and describes them to editors and people.
+ * The type of a kafka.yaml field. It parses values and describes them in the JSON Schema, the
+ * reference page and messages.
  *
- * @param <T> what a value is read as
+ * @param <T> the type of the parsed value
  */
 interface ValueType<T> {
-  /** Reads a value; empty, with findings, where it is not of this type. */
+  /** Parses a value, or reports an error and returns empty. */
   Optional<T> read(YamlNode node, Findings findings);
 
   /**
    * Returns the JSON Schema (draft-07) of a value.
    *
-   * @param partial whether this is part of a merge patch, where nothing is required and null
-   *     removes
+   * @param partial whether the value is in a merge patch, where no field is required and null
+   * removes a field
    */
   Map<String, Object> schema(boolean partial);
 
   /**
-   * Returns what a field of this type has where nothing is written.
+   * Returns the value of an omitted field of this type, if it has one.
    *
-   * @param place the map that could hold the field
+   * @param place the location of the enclosing map
    */
   default Optional<T> absent(Place place) {
     return Optional.empty();
   }
 
-  /** Returns the type in words for messages: {@code a whole number from 1 to 9}. */
+  /** Describes the type for messages, such as {@code an integer from 1 to 9}. */
   String words();
 
   /**
-   * Returns the type in words for the reference page, which defines named types once.
+   * Describes the type for the reference page, where named types link to a shared table.
    *
-   * @param types receives the definitions by name
+   * @param types receives the definitions of named types
    */
   default String reference(Map<String, String> types) {
     return words();
   }
 
-  /**
-   * Returns the shapes of maps inside this type, with the path that leads to each; for the
-   * reference page.
-   */
+  /** Returns the sections nested in this type by relative path, for the reference page. */
   default Map<String, RecordType<?>> shapes() {
     return Map.of();
   }
 
-  /** Returns the name of a type that the last table of the reference page defines. */
+  /** Registers a named type for the reference page's type table and returns a link to it. */
   static String defined(String name, String definition, Map<String, String> types) {
     types.put(name, definition);
     return "[" + name + "](#types)";
   }
 
-  /** A type whose values are single texts: neither maps, lists nor null. */
+  /** A type whose values are non-null YAML scalars. */
   interface Scalar<T> extends ValueType<T> {
-    /** Reads such a text; empty, with findings, where it is not of this type. */
+    /** Parses a scalar, or reports an error and returns empty. */
     Optional<T> parse(YamlScalar scalar, Findings findings);
 
     @Override

@@ -1,6 +1,6 @@
 /**
- * The language of kafka.yaml: its records, and the shapes that say once what each field is called,
- * which values it takes and what it means. The reader, the JSON Schema and the reference page all
- * come from the same shapes. What is declared by name is located at that name.
+ * The kafka.yaml model and parser. Each field's name, type and description are declared once and
+ * drive the parser, the JSON Schema and the reference page. The source location of a named entry is
+ * its key.
  */
 package io.github.kafkak3s.compiler.spec;

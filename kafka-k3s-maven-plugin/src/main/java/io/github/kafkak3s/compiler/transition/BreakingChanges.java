@@ -10,8 +10,8 @@ import java.util.Set;
 import java.util.TreeSet;
 
 /**
- * Collects the changes that a running cluster rejects, unless the user accepts them by rule id, and
- * the manual steps that a change needs.
+ * Collects breaking changes, which fail the build unless accepted by rule id, and the manual steps
+ * that a change requires.
  */
 final class BreakingChanges {
   private final String environment;
@@ -22,10 +22,9 @@ final class BreakingChanges {
   private final List<ManualStep> steps = new ArrayList<>();
 
   /**
-   * Begins a list.
+   * Creates an empty collector.
    *
-   * @param environment the environment whose fields are to be changed; empty for a kafka.yaml
-   *     without
+   * @param environment the environment being compared; empty if kafka.yaml has no environments
    */
   BreakingChanges(String environment, Set<String> accepted, Findings findings) {
     this.environment = environment;
@@ -33,27 +32,29 @@ final class BreakingChanges {
     this.findings = findings;
   }
 
-  /** Returns what limits a goal to this environment; empty for a kafka.yaml without. */
+  /** Returns the {@code -D} option that limits a goal to this environment, or an empty string. */
   String environmentOption() {
     return environment.isEmpty() ? "" : " -Dkafka-k3s.environment=" + environment;
   }
 
-  /** Accepts rules that the new manifests list. */
+  /** Marks the rules that the new manifests list as accepted. */
   void accept(Set<String> rules) {
     inManifests.addAll(rules);
   }
 
-  /** Returns the rules of rejected changes that the user accepts, and the manifests do not yet. */
+  /**
+   * Returns the rule ids that the user accepted in this run and that the manifests do not list yet.
+   */
   Set<String> news() {
     return news;
   }
 
-  /** Reports a change at the committed manifest, and returns whether that rejects it. */
+  /** Reports a change at the committed manifest, and returns whether the change is rejected. */
   boolean add(Rule rule, Place place, String message, String help) {
     return add(rule, place, message, help, "to continue anyway");
   }
 
-  /** Reports a change that is correct once a command has been run in the cluster. */
+  /** Reports a change that is safe only after the user runs a command in the cluster. */
   void addAfterCommand(Rule rule, Place place, String message, String help) {
     add(rule, place, message, help, "once that is done, or if nothing runs yet");
   }
@@ -84,7 +85,9 @@ final class BreakingChanges {
     addStep(new ManualStep(rule, what, command, false));
   }
 
-  /** Adds a manual step. An accepted warning needs none, while an accepted error still does. */
+  /**
+   * Adds a manual step, unless it belongs to an accepted warning. Accepted errors keep their steps.
+   */
   void addStep(ManualStep step) {
     Rule rule = step.rule();
     boolean isKnown = accepted.contains(rule.id()) && rule.severity() != Severity.ERROR;
@@ -93,7 +96,6 @@ final class BreakingChanges {
     }
   }
 
-  /** Returns the manual steps. */
   List<ManualStep> steps() {
     return List.copyOf(steps);
   }

@@ -22,7 +22,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 
-/** What a change does to the records on running brokers, and to their producers. */
+/** Checks how a change affects the data and availability of running brokers. */
 record BrokerTransitions(ClusterFacts before, ClusterFacts after, BreakingChanges breaking) {
   private static final int MAX_NAMED = 4;
 
@@ -34,7 +34,10 @@ record BrokerTransitions(ClusterFacts before, ClusterFacts after, BreakingChange
     compareRoll();
   }
 
-  /** A pod of another name starts with a disk of its own, whatever its node id is. */
+  /**
+   * Reports removed brokers. Pods are matched by name, because a renamed pod gets a new disk
+   * regardless of its node id.
+   */
   private void compareBrokers() {
     Map<String, KafkaNode> brokers = before.nodes(Role.BROKER);
     List<String> gone = gone();
@@ -65,7 +68,7 @@ record BrokerTransitions(ClusterFacts before, ClusterFacts after, BreakingChange
                 + " unregister them once their pods are gone: " + unregister(gone));
   }
 
-  /** Returns the pods of the brokers that leave; none where no broker is left. */
+  /** Returns the pods of removed brokers; empty if the new bundle has no brokers at all. */
   private List<String> gone() {
     Set<String> left = after.nodes(Role.BROKER).keySet();
     return before.nodes(Role.BROKER).keySet().stream()
@@ -73,7 +76,7 @@ record BrokerTransitions(ClusterFacts before, ClusterFacts after, BreakingChange
         .toList();
   }
 
-  /** Adds what is left to do when all other steps are done. */
+  /** Adds the final step of unregistering removed brokers. */
   void addLastStep() {
     if (!gone().isEmpty()) {
       breaking.addStep(
@@ -84,7 +87,10 @@ record BrokerTransitions(ClusterFacts before, ClusterFacts after, BreakingChange
     }
   }
 
-  /** A pod that finds no node stays Pending; after a restart of all, that may be another one. */
+  /**
+   * Warns if anti-affinity now needs more Kubernetes nodes. An unschedulable pod stays Pending, and
+   * after a full restart it may be a controller.
+   */
   private void compareKubernetesNodes() {
     int needed = kubernetesNodes(after);
     if (needed > Math.max(1, kubernetesNodes(before))) {
@@ -95,7 +101,10 @@ record BrokerTransitions(ClusterFacts before, ClusterFacts after, BreakingChange
     }
   }
 
-  /** Returns how many pods at least one of them cannot share a node with, itself included. */
+  /**
+   * Estimates the Kubernetes nodes needed: the most pods that any pod must be apart from, plus that
+   * pod.
+   */
   private static int kubernetesNodes(ClusterFacts facts) {
     Collection<KafkaNode> nodes = facts.nodes().values();
     return nodes.stream()
@@ -119,16 +128,14 @@ record BrokerTransitions(ClusterFacts before, ClusterFacts after, BreakingChange
                 String.join(" ", ids), commands.run("kafka-cluster", "unregister", "--id $id"));
   }
 
-  /**
-   * Returns whether Kafka 4 takes the place of an older one: it knows no requests of old clients.
-   */
+  /** Returns whether this is an upgrade to Kafka 4, which drops support for old clients. */
   private boolean rejectsOldClients() {
     return before.isBefore(Threshold.NO_OLD_CLIENTS)
         && after.release().isPresent()
         && !after.isBefore(Threshold.NO_OLD_CLIENTS);
   }
 
-  /** An image's digest decides what runs, whatever its tag says. */
+  /** Reports a changed tag with an unchanged digest. The digest determines which image runs. */
   private void compareDigests() {
     Map<String, Container> next = after.containers();
     Set<String> reported = new HashSet<>();
@@ -148,7 +155,10 @@ record BrokerTransitions(ClusterFacts before, ClusterFacts after, BreakingChange
     });
   }
 
-  /** Within a line of releases nothing of the metadata changes. */
+  /**
+   * Reports upgrades to Kafka 4 and downgrades. Patch downgrades are allowed, since they do not
+   * change the metadata format.
+   */
   private void compareReleases() {
     if (rejectsOldClients()) {
       breaking.addStep(
@@ -178,7 +188,10 @@ record BrokerTransitions(ClusterFacts before, ClusterFacts after, BreakingChange
     }
   }
 
-  /** Kubernetes orders the restarts within one StatefulSet, not between several. */
+  /**
+   * Reports simultaneous restarts. Kubernetes rolls one pod at a time per StatefulSet but does not
+   * coordinate StatefulSets.
+   */
   private void compareRoll() {
     List<String> sets = new ArrayList<>();
     for (Map.Entry<String, K8sObject> set : before.statefulSets().entrySet()) {
@@ -222,12 +235,12 @@ record BrokerTransitions(ClusterFacts before, ClusterFacts after, BreakingChange
             + "version, when traffic is low");
   }
 
-  /** Returns those of some StatefulSets whose first pod is among these. */
+  /** Returns the StatefulSets whose first pod is in {@code pods}. */
   private static List<String> with(Map<String, KafkaNode> pods, List<String> sets) {
     return sets.stream().filter(set -> pods.containsKey(set + "-0")).toList();
   }
 
-  /** Returns names, of many the first ones. */
+  /** Joins names for a message, truncating long lists. */
   static String names(List<String> names) {
     return names.size() <= MAX_NAMED
         ? String.join(", ", names)

@@ -5,16 +5,15 @@ import java.util.Map;
 import java.util.Set;
 
 /**
- * How the new bundles differ from the committed ones, in the order of their directories.
+ * The differences between the new and the committed bundles, keyed and sorted by bundle directory.
  *
  * @param added the directories of new clusters
- * @param minIsr by directory the {@code min.insync.replicas} of clusters that keep the committed
- *     value although the new bundle has another
- * @param steps the manual steps by directory
- * @param deletions by directory the command that deletes what the new bundle no longer has;
- *     {@code kubectl apply} does not
- * @param accepted by directory the ids of rules that the user accepts for this change, for the
- *     manifests
+ * @param minIsr the committed {@code min.insync.replicas} of clusters that keep it although the new
+ * bundle changes it
+ * @param steps the required manual steps
+ * @param deletions the command that deletes removed objects, which {@code kubectl apply} does not
+ * prune
+ * @param accepted the newly accepted rule ids, to be recorded in the manifests
  */
 public record BundleChanges(
     Set<String> added,

@@ -42,13 +42,16 @@ import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
-/** The {@link ManifestModel} of one bundle of ours, by the names that transitions compare. */
+/**
+ * A view of a generated bundle's {@link ManifestModel}, indexed for comparing two versions of a
+ * cluster.
+ */
 final class ClusterFacts {
   private static final String LABEL = "kafka-k3s/cluster";
   private static final String RELEASE = "--release-version=";
   private static final String REFORMAT = "reformat=";
 
-  /** A text and where it stands. */
+  /** A value with its source location. */
   record Fact(String text, Place place) {}
 
   private final ManifestModel model;
@@ -70,7 +73,7 @@ final class ClusterFacts {
     }
   }
 
-  /** Reads the files of a bundle; what cannot be read is a finding. */
+  /** Parses the files of a bundle and reports any that are invalid. */
   static ClusterFacts of(
       Map<String, String> files, String directory, OptionCatalogues catalogues, Findings findings) {
     Map<String, String> texts = new TreeMap<>();
@@ -114,7 +117,7 @@ final class ClusterFacts {
     }
   }
 
-  /** Returns all objects by what the API server tells them apart by; a new map. */
+  /** Returns a new map of all objects by their API identity. */
   Map<String, K8sObject> objects() {
     Map<String, K8sObject> objects = new TreeMap<>();
     model.set().objects().forEach(object -> objects.put(object.id(), object));
@@ -137,7 +140,7 @@ final class ClusterFacts {
     return containers;
   }
 
-  /** Returns the claim templates of a StatefulSet by name, in order. */
+  /** Returns the PVC templates of a StatefulSet by name, in order. */
   static Map<String, YamlMap> claims(K8sObject statefulSet) {
     Map<String, YamlMap> claims = new LinkedHashMap<>();
     for (YamlMap claim : statefulSet.node().mapsAt("spec", "volumeClaimTemplates")) {
@@ -146,26 +149,26 @@ final class ClusterFacts {
     return claims;
   }
 
-  /** Returns the storage class of a claim. */
+  /** Returns the storage class of a PVC template. */
   StorageClass storageClass(YamlMap claim) {
     return StorageClass.of(
         model.set().objects(),
         Optional.of(claim.textAt("spec", "storageClassName")).filter(name -> !name.isEmpty()));
   }
 
-  /** Returns the nodes by pod. */
+  /** Returns the Kafka nodes by pod name. */
   Map<String, KafkaNode> nodes() {
     return nodes;
   }
 
-  /** Returns the nodes with a role by pod; a new map. */
+  /** Returns a new map of the Kafka nodes with the given role, by pod name. */
   Map<String, KafkaNode> nodes(Role role) {
     Map<String, KafkaNode> with = new TreeMap<>(nodes);
     with.values().removeIf(node -> !node.roles().contains(role));
     return with;
   }
 
-  /** Returns where the options of a node stand. */
+  /** Returns the source location of a Kafka node's config. */
   static Place place(KafkaNode node) {
     return node.readFile()
         .map(ConfigFile::keyPlace)
@@ -181,12 +184,12 @@ final class ClusterFacts {
         .toList();
   }
 
-  /** Returns the pods that may format an empty disk, each with the line that says so. */
+  /** Returns the pods that may format an empty disk, each with its line in the format policy. */
   Map<String, Fact> reformats() {
     return reformats;
   }
 
-  /** Returns whether a Service with an address of its own leads to a port of a node. */
+  /** Returns whether a non-headless Service targets the given port of a Kafka node. */
   boolean isForClients(KafkaNode node, int port) {
     return model.services().stream()
         .filter(service -> !service.isHeadless() && node.isSelectedBy(service))
@@ -195,14 +198,14 @@ final class ClusterFacts {
         .anyMatch(target -> target == port);
   }
 
-  /** Returns whether clients in the pods need options, since brokers use TLS. */
+  /** Returns whether the brokers use TLS, so that Kafka's tools need a client config. */
   boolean isSecured() {
     return !ToolCommands.securedServers(model).isEmpty();
   }
 
   /**
-   * Returns the commands for a change: in a broker that exists after it, if possible also before
-   * it, and as both sides understand them.
+   * Returns a builder for Kafka tool commands that work before and after a change. It prefers a
+   * broker that exists in both versions.
    */
   static ToolCommands tools(ClusterFacts before, ClusterFacts after) {
     Collection<KafkaNode> brokers = after.nodes(Role.BROKER).values();
@@ -217,7 +220,7 @@ final class ClusterFacts {
         .orElse(ToolCommands.OF_DOCS);
   }
 
-  /** Returns the release that runs, where the image says it. */
+  /** Returns the Kafka release, if it can be derived from the image. */
   Optional<KafkaRelease> release() {
     return nodes.values().stream()
         .filter(KafkaNode::isReleaseKnown)
@@ -225,14 +228,14 @@ final class ClusterFacts {
         .findFirst();
   }
 
-  /** Returns whether the release that runs is known, and older than a threshold. */
+  /** Returns whether the Kafka release is known and older than the threshold. */
   boolean isBefore(Threshold threshold) {
     return release().filter(release -> !release.has(threshold)).isPresent();
   }
 
   /**
-   * Returns an option that is written; where nodes differ, what controllers have, which decide for
-   * topics that are created on request.
+   * Returns an explicitly set property. Controllers take precedence, because their values apply to
+   * explicitly created topics.
    */
   Optional<Fact> setting(String option) {
     return Stream.concat(
@@ -242,12 +245,12 @@ final class ClusterFacts {
         .findFirst();
   }
 
-  /** Returns the text of such an option, or another one where it is not written. */
+  /** Returns the value of an explicitly set property, or {@code otherwise} if it is not set. */
   String setting(String option, String otherwise) {
     return setting(option).map(Fact::text).orElse(otherwise);
   }
 
-  /** Returns Kafka's default of an option in the release of the nodes; empty where it has none. */
+  /** Returns a property's default in this Kafka release, or an empty string if it has none. */
   String defaultOf(String option) {
     return nodes.values().stream()
         .map(node -> node.declared().catalogue().defaultOf(option))
@@ -255,12 +258,12 @@ final class ClusterFacts {
         .orElse("");
   }
 
-  /** Returns the text of an option, empty where it is unknown, and where it stands. */
+  /** Returns a property's value and source location. An unknown value becomes an empty string. */
   static Fact fact(NodeOption option) {
     return new Fact(option.value().orElse("").strip(), option.keyPlace());
   }
 
-  /** Returns the release whose metadata version disks are formatted with, where it is written. */
+  /** Returns the {@code --release-version} that disks are formatted with, if it is set. */
   Optional<String> formattedAs() {
     return nodes.values().stream()
         .flatMap(node -> node.format().arguments().stream())
@@ -270,14 +273,14 @@ final class ClusterFacts {
   }
 
   /**
-   * Returns what the provisioning Job makes the cluster hold: the words after kind and name, by
-   * both of them, {@code topic orders.placed}.
+   * Returns the provisioner's desired state: the rest of each line, keyed by kind and name, such as
+   * {@code topic orders.placed}.
    */
   Map<String, Fact> provisioned() {
     return provisioned;
   }
 
-  /** Returns the names of the Secrets that pods of ours need and no manifest brings. */
+  /** Returns the Secrets that the generated pods need and that the bundle does not provide. */
   Set<String> secrets() {
     Set<String> needed = model.workloads().stream()
         .filter(workload -> workload.object().labels().containsKey(LABEL))
@@ -295,12 +298,14 @@ final class ClusterFacts {
     return CertificateSecrets.ofNodes(model.kafkaWorkloads());
   }
 
-  /** Returns the names of the Secrets with certificates that listeners have for themselves. */
+  /** Returns the names of the Secrets with listener-specific certificates. */
   Set<String> listenerCertificates() {
     return CertificateSecrets.ofListeners(model.kafkaWorkloads());
   }
 
-  /** Returns how many brokers may be down while partitions with default settings are written. */
+  /**
+   * Returns how many brokers can be down without blocking writes to topics with default settings.
+   */
   long writeSlack() {
     return nodes(Role.BROKER).values().stream()
         .flatMap(node -> node
@@ -323,7 +328,9 @@ final class ClusterFacts {
         .orElse("");
   }
 
-  /** Returns namespace and cluster, as the StatefulSets bear them; empty without any. */
+  /**
+   * Returns {@code namespace/cluster} from the StatefulSets, or an empty string if there are none.
+   */
   String identity() {
     return statefulSets.values().stream()
         .findFirst()

@@ -24,8 +24,8 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Predicate;
 
 /**
- * The committed bundles, as far as a build can know what runs: the generated files below the output
- * directory, or what another commit had there. Reads each file once, when it is asked for.
+ * The generated files in the output directory or in another commit, which are the build's best
+ * knowledge of what is running. Files are read lazily and cached.
  */
 public final class CommittedBundles {
   private final Path output;
@@ -35,7 +35,7 @@ public final class CommittedBundles {
   private final Map<String, Source> sources;
   private final boolean isRenewed;
 
-  /** A file that was read, or a directory that cannot be. */
+  /** The result of reading a file or directory: its text, if any, and any errors. */
   private record Source(Optional<String> text, List<Finding> faults) {}
 
   private CommittedBundles(
@@ -54,21 +54,21 @@ public final class CommittedBundles {
   }
 
   /**
-   * Returns those below a directory.
+   * Returns the bundles in an output directory.
    *
    * @param output the output directory; need not exist
-   * @param name how findings name it
+   * @param name the directory's display name in findings
    */
   public static CommittedBundles of(Path output, String name) {
     return new CommittedBundles(output, name, Map.of(), Map.of(), new ConcurrentHashMap<>(), false);
   }
 
   /**
-   * Returns those of another commit.
+   * Returns the bundles of another commit.
    *
-   * @param name how findings name its output directory
-   * @param others the files that it has in place of those on the disk, {@code kafka/x.yaml}; empty
-   *     where it has none
+   * @param name the display name of that commit's output directory
+   * @param others the files that differ from the disk, by path such as {@code kafka/x.yaml}; an
+   * empty value means that the commit lacks the file
    */
   public CommittedBundles withFiles(String name, Map<String, Optional<String>> others) {
     Map<String, Optional<String>> ofBundles = new TreeMap<>(others);
@@ -78,31 +78,31 @@ public final class CommittedBundles {
   }
 
   /**
-   * Returns the same with changes that are accepted from now on.
+   * Returns a copy with newly accepted breaking changes.
    *
-   * @param rules the ids of their rules by directory
+   * @param rules the accepted rule ids by directory
    */
   public CommittedBundles accepting(Map<String, String> rules) {
     return new CommittedBundles(output, name, others, rules, sources, isRenewed);
   }
 
   /**
-   * Returns the same, from which the next ones get everything new that restarts no pod. Otherwise a
-   * bundle stays as it is until something else changes in it.
+   * Returns a copy that lets new bundles adopt all current defaults that do not restart pods.
+   * Otherwise a bundle only adopts them along with another change.
    */
   public CommittedBundles renewed() {
     return new CommittedBundles(output, name, others, accepted, sources, true);
   }
 
-  /** Returns whether the next bundles get everything new that restarts no pod. */
+  /** Returns whether new bundles adopt all current defaults that do not restart pods. */
   public boolean isRenewed() {
     return isRenewed;
   }
 
   /**
-   * Returns the changes of a bundle that are accepted, see {@link AcceptedChanges}.
+   * Returns a bundle's accepted changes; see {@link AcceptedChanges}.
    *
-   * @param former the directory that it is committed in
+   * @param former the directory in which the bundle is currently committed
    */
   public String accepted(String directory, String former) {
     String before = "";
@@ -114,10 +114,10 @@ public final class CommittedBundles {
   }
 
   /**
-   * Returns the directories of bundles that kafka.yaml no longer compiles to, sorted: a cluster or
-   * environment that has another name now is committed in one of them.
+   * Returns the sorted bundle directories that kafka.yaml no longer produces. A renamed cluster or
+   * environment is found among them.
    *
-   * @param present the directories of the bundles that kafka.yaml compiles to
+   * @param present the directories that kafka.yaml produces now
    */
   public List<String> former(Set<String> present) {
     Set<String> names = new TreeSet<>();
@@ -134,7 +134,7 @@ public final class CommittedBundles {
           }
         }
       } catch (IOException e) {
-        // Reported where the files are compared or written.
+        // The error is reported when the files are compared or written.
         return List.of();
       }
     }
@@ -142,25 +142,25 @@ public final class CommittedBundles {
     return List.copyOf(names);
   }
 
-  /** Returns how findings name a directory. */
+  /** Returns a directory's display name for findings. */
   String name(String directory) {
     return name + "/" + directory;
   }
 
-  /** Returns whether there is a file, generated or not. */
+  /** Returns whether a file exists, generated or not. */
   boolean has(String directory, String file) {
     return Files.exists(output.resolve(directory).resolve(file));
   }
 
   /**
-   * Returns the text of a generated file, with LF line ends. An unreadable one is reported by
-   * {@link #files}.
+   * Returns the text of a generated file with LF line endings. Read errors are reported by {@link
+   * #files}.
    */
   public Optional<String> file(String directory, String file) {
     return cached(directory + "/" + file).text();
   }
 
-  /** Returns the text of a generated file by its name in findings. */
+  /** Returns the text of a generated file, given its display name. */
   public Optional<String> source(String shown) {
     return shown.startsWith(name + "/")
         ? cached(shown.substring(name.length() + 1)).text()

@@ -17,8 +17,8 @@ import java.util.Map;
 import java.util.Optional;
 
 /**
- * Settings that take effect only when a disk is formatted or a topic is created: a running cluster
- * keeps the old values.
+ * Checks changes to settings that only take effect when a disk is formatted or a topic is created.
+ * A running cluster keeps the old values.
  */
 record ImmutableSettings(ClusterFacts before, ClusterFacts after, BreakingChanges breaking) {
   private static final String MIN_ISR = "min.insync.replicas";
@@ -27,7 +27,7 @@ record ImmutableSettings(ClusterFacts before, ClusterFacts after, BreakingChange
 
   private static final String FACTOR = "default.replication.factor";
 
-  /** Kafka's own topics, by the start of the names of their options. */
+  /** Kafka's internal topics, by the prefix of their config properties. */
   private static final Map<String, String> INTERNAL = internal();
 
   private static Map<String, String> internal() {
@@ -67,7 +67,8 @@ record ImmutableSettings(ClusterFacts before, ClusterFacts after, BreakingChange
         "--alter --entity-type brokers --entity-default --add-config %s=%s"
             .formatted(MIN_ISR, now));
     if (value(before, FACTOR).equals("1") && isChanged(FACTOR)) {
-      // A replica counts as soon as it is being added, and is not in sync until it is copied.
+      // A new replica counts towards the replication factor immediately but is not in sync until it
+      // is copied.
       breaking.addStep(
           MIN_ISR_CHANGE_IGNORED,
           "last, once every topic has its new replicas, set %s, which stays %s until then: earlier, writes would wait for the copying"
@@ -103,7 +104,10 @@ record ImmutableSettings(ClusterFacts before, ClusterFacts after, BreakingChange
     compareTopicOption(prefix + "segment.bytes", topic, "segment.bytes");
   }
 
-  /** Kafka writes such an option into the topic when it makes it. */
+  /**
+   * Adds a manual step for a property that Kafka copies into an internal topic's config at
+   * creation.
+   */
   private void compareTopicOption(String option, String topic, String written) {
     if (isChanged(option) && !isProvisioned(topic, written)) {
       breaking.addStep(
@@ -117,9 +121,9 @@ record ImmutableSettings(ClusterFacts before, ClusterFacts after, BreakingChange
   }
 
   /**
-   * Returns the minimum of the committed bundle where the cluster keeps it and the new bundle says
-   * another: with eligible leader replicas, which clusters have that Kafka 4.1 or later formed, and
-   * where a Job has set it; one that still does changes it.
+   * Returns the committed min ISR if the new bundle changes it but the cluster will keep it. That
+   * happens if the value is in the cluster metadata (ELR in clusters formed by Kafka 4.1 or later,
+   * or set by the provisioner) and no provisioner will update it.
    */
   Optional<Integer> keptMinIsr() {
     String provisioned = "default " + MIN_ISR;
@@ -145,20 +149,27 @@ record ImmutableSettings(ClusterFacts before, ClusterFacts after, BreakingChange
     return !was.isEmpty() && !now.isEmpty() && !was.equals(now);
   }
 
-  /** Returns whether a program sets an option of existing topics, as in a cluster that grows. */
+  /**
+   * Returns whether the provisioner updates this setting on existing topics, as it does after a
+   * scale-up.
+   */
   private boolean isProvisioned(String topic, String option) {
     Fact options = after.provisioned().get("replicate " + topic);
     return options != null && options.text().contains(option + "=");
   }
 
   private static String value(ClusterFacts facts, String option) {
-    // Bundles write the numbers of replicas of Kafka's own topics, and leave the rest to Kafka.
+    // Bundles set the replication of internal topics explicitly but use Kafka's defaults for the
+    // rest.
     boolean hasDefault = INTERNAL.keySet().stream().anyMatch(option::startsWith)
         && (option.endsWith(PARTITIONS) || option.endsWith("segment.bytes"));
     return facts.setting(option, hasDefault ? facts.defaultOf(option) : "");
   }
 
-  /** Kafka gives new replicas, and new brokers, to new topics only. */
+  /**
+   * Adds reassignment steps, because Kafka applies new replication factors and new brokers only to
+   * new topics.
+   */
   private void compareFactors() {
     if (isProvisioned("*", "replicas") && isChanged(FACTOR)) {
       return;
@@ -191,9 +202,7 @@ record ImmutableSettings(ClusterFacts before, ClusterFacts after, BreakingChange
     }
   }
 
-  /**
-   * Disks are formatted with the metadata version of the release, or with the one that is named.
-   */
+  /** Checks changes to the metadata version, which is either explicit or the release's default. */
   private void compareMetadata() {
     Optional<String> was = metadata(before);
     Optional<String> now = metadata(after);

@@ -13,8 +13,8 @@ import java.util.Optional;
 import java.util.Set;
 
 /**
- * Listeners that are in use during a rolling restart: until it ends, restarted nodes need the
- * listeners that the others connect to, and the other way round.
+ * Checks listener changes. During a rolling restart, old and new Kafka nodes must still be able to
+ * connect to each other.
  */
 record ListenerTransitions(ClusterFacts before, ClusterFacts after, BreakingChanges breaking) {
   void compare() {
@@ -42,7 +42,10 @@ record ListenerTransitions(ClusterFacts before, ClusterFacts after, BreakingChan
     return first(cluster, role).map(NodeListeners::of);
   }
 
-  /** Returns whether nodes cannot connect to those with a role during the rolling restart. */
+  /**
+   * Reports if Kafka nodes with the given role would be unreachable during the rolling restart, and
+   * returns whether it did.
+   */
   private boolean isReported(Role role, NodeListeners was, NodeListeners now) {
     String old = was.to(role);
     String next = now.to(role);
@@ -101,7 +104,10 @@ record ListenerTransitions(ClusterFacts before, ClusterFacts after, BreakingChan
     compareCertificate(was, now);
   }
 
-  /** Listeners for clients that are written replace the default one. */
+  /**
+   * Returns help for keeping a listener. Declaring a client listener replaces the default client
+   * listener.
+   */
   private static String helpToKeep(String name, NodeListeners was, NodeListeners now) {
     Opened gone = was.open().get(name);
     boolean isReplaced = !now.open().containsKey(name)
@@ -113,7 +119,7 @@ record ListenerTransitions(ClusterFacts before, ClusterFacts after, BreakingChan
         : "keep it, add a second client listener, and move the clients there first";
   }
 
-  /** A Secret that exists keeps the names in its certificate. */
+  /** Adds a renewal step if new external host names are missing from an existing certificate. */
   private void compareCertificate(NodeListeners was, NodeListeners now) {
     Set<String> names = now.externalNames();
     names.removeAll(was.externalNames());

@@ -16,13 +16,13 @@ import java.util.TreeSet;
 import java.util.stream.Collectors;
 
 /**
- * The listeners of a node, as its clients see them.
+ * The listeners of a Kafka node, as seen by its clients.
  *
- * @param open by name
- * @param certified the names of those with a certificate of their own
- * @param interBroker the name of the one by which it connects to brokers; may be empty
- * @param controller the name of the one by which it connects to controllers; may be empty
- * @param place where they stand
+ * @param open the listeners by name
+ * @param certified the names of the listeners that have their own certificate
+ * @param interBroker the name of the inter-broker listener; may be empty
+ * @param controller the name of the controller listener; may be empty
+ * @param place the source location of the node's config
  */
 record NodeListeners(
     Map<String, Opened> open,
@@ -31,12 +31,12 @@ record NodeListeners(
     String controller,
     Place place) {
   /**
-   * All that a client has to know of a listener.
+   * The connection details of a listener.
    *
-   * @param protocol its security protocol
+   * @param protocol the security protocol
    * @param isCertificateAsked whether clients need a certificate
-   * @param external the bootstrap address outside of Kubernetes, {@code k3s.lan:31090}; empty for
-   *     an internal listener
+   * @param external the external bootstrap address, such as {@code k3s.lan:31090}; empty for an
+   * internal listener
    */
   record Opened(int port, SecurityProtocol protocol, boolean isCertificateAsked, String external) {
     @Override
@@ -85,8 +85,8 @@ record NodeListeners(
   }
 
   /**
-   * Returns the bootstrap address that the advertised one of a single broker derives from: that has
-   * the pod's name in front, or a port of its own that follows the first.
+   * Derives the external bootstrap address from a broker's advertised address by removing its pod
+   * name prefix or port offset.
    */
   private static String external(ListenerAddress told, ListenerAddress own, KafkaNode node) {
     if (told.host().equals(own.host())) {
@@ -98,7 +98,7 @@ record NodeListeners(
         : told.host() + ":" + (told.port() - 1 - node.nodeId().orElse(0));
   }
 
-  /** Returns the names that external clients need in the certificate of the nodes. */
+  /** Returns the external host names that the nodes' certificate must contain. */
   Set<String> externalNames() {
     return open.entrySet().stream()
         .filter(listener -> !certified.contains(listener.getKey()))
@@ -108,17 +108,17 @@ record NodeListeners(
         .collect(Collectors.toCollection(TreeSet::new));
   }
 
-  /** Returns the name of the listener by which the node connects to those with a role. */
+  /** Returns the name of the listener used to reach Kafka nodes with the given role. */
   String to(Role role) {
     return role == Role.BROKER ? interBroker : controller;
   }
 
-  /** Returns whether this node has the same listener of a name as another one. */
+  /** Returns whether the named listener is identical on both nodes. */
   boolean hasSame(String name, NodeListeners other) {
     return Objects.equals(other.open.get(name), open.get(name));
   }
 
-  /** Returns a listener for a message. */
+  /** Describes a listener for a message. */
   String shown(String name) {
     return "%s (%s)".formatted(name, open.get(name));
   }

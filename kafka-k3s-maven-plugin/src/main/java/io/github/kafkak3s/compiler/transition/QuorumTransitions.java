@@ -17,9 +17,12 @@ import java.util.Set;
 import java.util.TreeSet;
 import java.util.stream.Collectors;
 
-/** Changes of the controllers. */
+/** Checks changes to the set of controllers. */
 record QuorumTransitions(ClusterFacts before, ClusterFacts after, BreakingChanges breaking) {
-  /** Returns whether the cluster cannot grow so: other findings about its size would mislead. */
+  /**
+   * Reports unsafe quorum changes. Returns true if a scale-up is rejected, in which case other
+   * findings about cluster size would mislead.
+   */
   boolean compare() {
     if (!canJoin()) {
       return breaking.add(
@@ -37,8 +40,8 @@ record QuorumTransitions(ClusterFacts before, ClusterFacts after, BreakingChange
   }
 
   /**
-   * Returns whether new controllers find what they need. Kubernetes restarts the present nodes only
-   * once the new ones are ready.
+   * Returns false if controllers and TLS are added together. Existing nodes only restart with TLS
+   * after the new controllers are ready.
    */
   private boolean canJoin() {
     Set<String> present = before.nodes(Role.CONTROLLER).keySet();
@@ -75,7 +78,9 @@ record QuorumTransitions(ClusterFacts before, ClusterFacts after, BreakingChange
     return isRejected && gone.isEmpty();
   }
 
-  /** Returns what has to come first, so that the running cluster can get new controllers. */
+  /**
+   * Returns the step that must come first before controllers can be added to the running cluster.
+   */
   private String nextStep(int controllers) {
     if (after.isBefore(Threshold.QUORUM_UPGRADE)) {
       return "upgrade to Kafka 4.1 or later first: from then on, controllers can join a running"
@@ -94,8 +99,9 @@ record QuorumTransitions(ClusterFacts before, ClusterFacts after, BreakingChange
   }
 
   /**
-   * A voter that is gone still counts, so the next failure may leave no majority. It is removed
-   * after its pod: since Kafka 4.2 a controller that runs joins again.
+   * Reports removed controllers, which still count as voters and so reduce failure tolerance. They
+   * must leave the quorum after their pods are gone, because since Kafka 4.2 a running controller
+   * rejoins.
    */
   private void compareDynamic() {
     Map<String, KafkaNode> gone = before.nodes(Role.CONTROLLER);
@@ -145,7 +151,10 @@ record QuorumTransitions(ClusterFacts before, ClusterFacts after, BreakingChange
             commands.run("kafka-metadata-quorum", "", "describe --replication"));
   }
 
-  /** Returns ids and hosts; a port may change, as long as nodes reach each other. */
+  /**
+   * Returns the voters as {@code id@host}. Ports are ignored, because they may change as long as
+   * nodes stay reachable.
+   */
   private static Set<String> voters(Voters voters) {
     return voters.voters().stream()
         .map(voter -> voter.id() + "@" + voter.host())

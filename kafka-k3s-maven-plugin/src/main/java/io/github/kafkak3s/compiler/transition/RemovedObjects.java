@@ -12,10 +12,14 @@ import java.util.TreeSet;
 import java.util.stream.Collectors;
 
 /**
- * Objects that a change removes from a bundle. {@code kubectl apply} leaves them in the cluster.
+ * Collects the objects that a change removes from a bundle. {@code kubectl apply} leaves them in
+ * the cluster.
  */
 final class RemovedObjects {
-  /** Kinds whose deletion takes records or objects of others along. */
+  /**
+   * Kinds that are never suggested for deletion, because that would also delete records or
+   * third-party objects.
+   */
   private static final Set<String> KEPT =
       Set.of("CustomResourceDefinition", "Namespace", "PersistentVolume", "PersistentVolumeClaim");
 
@@ -29,7 +33,7 @@ final class RemovedObjects {
     Set<String> needed = after.secrets();
     for (K8sObject object : gone.values()) {
       if (object.is(POLICY)) {
-        // It rejects the manifests that lack it, so a sync would never come to its deletion.
+        // The policy rejects manifests that omit it, so a sync never gets as far as deleting it.
         breaking.addStep(
             IMMUTABLE_CHANGE,
             "after the push, delete the admission policy, and sync again: until then the API server rejects these manifests",
@@ -47,7 +51,7 @@ final class RemovedObjects {
     }
   }
 
-  /** Returns the command that deletes them; empty where there are none. */
+  /** Returns the command that deletes the removed objects, or an empty string if there are none. */
   String command() {
     return byNamespace.entrySet().stream()
         .map(each -> "kubectl %sdelete %s"

@@ -10,17 +10,17 @@ import java.util.Map;
 import java.util.Optional;
 
 /**
- * Lower retention limits: brokers delete the records beyond them soon after the restart, whether
- * the limit is written or a default.
+ * Reports lowered retention limits, explicit or default. Brokers delete the excess records soon
+ * after they restart.
  */
 record RetentionChange(ClusterFacts before, ClusterFacts after, BreakingChanges breaking) {
   private static final String BYTES = "log.retention.bytes";
 
-  /** The options of time, the one that wins first. */
+  /** The retention time properties, in order of precedence. */
   private static final List<String> TIMES =
       List.of("log.retention.ms", "log.retention.minutes", "log.retention.hours");
 
-  /** Their units in milliseconds. */
+  /** The unit of each retention time property, in milliseconds. */
   private static final Map<String, Long> UNITS = Map.of(
       "log.retention.ms", 1L, "log.retention.minutes", 60_000L, "log.retention.hours", 3_600_000L);
 
@@ -56,7 +56,10 @@ record RetentionChange(ClusterFacts before, ClusterFacts after, BreakingChanges 
     return count == 1 && !unit.equals("ms") ? unit.substring(0, unit.length() - 1) : unit;
   }
 
-  /** Returns the option whose unit says both times; the one that is written from now on wins. */
+  /**
+   * Returns the retention property whose unit expresses both durations exactly, preferring the
+   * property set in the new bundle.
+   */
   private String unit(long was, long now) {
     String written = TIMES.stream()
         .filter(option -> after.setting(option).isPresent())
@@ -87,7 +90,7 @@ record RetentionChange(ClusterFacts before, ClusterFacts after, BreakingChanges 
   private static long millis(ClusterFacts facts) {
     for (String option : TIMES) {
       if (facts.setting(option).isPresent() || !facts.defaultOf(option).isEmpty()) {
-        // A time with more digits counts as forever: in milliseconds it could overflow.
+        // Treat longer numbers as unlimited, because they could overflow in milliseconds.
         return number(facts, option, 12)
             .map(time -> time * UNITS.get(option))
             .orElse(Long.MAX_VALUE);
@@ -97,8 +100,8 @@ record RetentionChange(ClusterFacts before, ClusterFacts after, BreakingChanges 
   }
 
   /**
-   * Returns a bound as written, else as the release has it: an upgrade may change it too. Empty
-   * where it is absent, negative, or no number.
+   * Returns the explicit limit or the release's default, which an upgrade can change. Empty if it
+   * is missing, negative or not a number.
    */
   private static Optional<Long> number(ClusterFacts facts, String option, int maxDigits) {
     return Optional.of(facts.setting(option, facts.defaultOf(option)))

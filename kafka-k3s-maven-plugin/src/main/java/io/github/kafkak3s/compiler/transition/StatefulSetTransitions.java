@@ -18,7 +18,7 @@ import java.util.Set;
 import java.util.TreeSet;
 import java.util.stream.Collectors;
 
-/** What Kubernetes does not change in a StatefulSet, its claims and their volumes. */
+/** Checks changes that Kubernetes cannot apply to a StatefulSet, its PVCs or their volumes. */
 record StatefulSetTransitions(ClusterFacts before, ClusterFacts after, BreakingChanges breaking) {
   private static final String[] USER = {"spec", "template", "spec", "securityContext", "runAsUser"};
 
@@ -71,7 +71,10 @@ record StatefulSetTransitions(ClusterFacts before, ClusterFacts after, BreakingC
     });
   }
 
-  /** Kafka exits where it finds its records in another directory, or may not write them. */
+  /**
+   * Reports a changed log directory or user id. Kafka exits if its data is in another directory or
+   * is not writable.
+   */
   private void compareFiles(String name, K8sObject was, K8sObject now) {
     List<Fact> directories = directories(before, name);
     List<Fact> newDirectories = directories(after, name);
@@ -102,7 +105,7 @@ record StatefulSetTransitions(ClusterFacts before, ClusterFacts after, BreakingC
     }
   }
 
-  /** Returns whether a volume is on one node, and keeps the owner of its files. */
+  /** Returns whether any volume is node-local. Such volumes also keep their file ownership. */
   private boolean isNodeLocal(K8sObject set) {
     return ClusterFacts.claims(set).values().stream()
         .anyMatch(claim -> before.storageClass(claim).isNodeLocal());
@@ -167,7 +170,7 @@ record StatefulSetTransitions(ClusterFacts before, ClusterFacts after, BreakingC
     }
   }
 
-  /** Returns the pods of a StatefulSet, separated by blanks. */
+  /** Returns the pod names of a StatefulSet, separated by spaces. */
   private String pods(K8sObject set) {
     return before.nodes().keySet().stream()
         .filter(pod -> pod.substring(0, pod.lastIndexOf('-')).equals(set.name()))
@@ -190,7 +193,10 @@ record StatefulSetTransitions(ClusterFacts before, ClusterFacts after, BreakingC
     addReplacement(set);
   }
 
-  /** Before the push, Argo CD or Flux would create the old one again. */
+  /**
+   * Adds the step that recreates a StatefulSet. It comes after the push, or Argo CD or Flux would
+   * restore the old version.
+   */
   private void addReplacement(K8sObject set) {
     breaking.addStep(
         IMMUTABLE_CHANGE,
@@ -204,7 +210,10 @@ record StatefulSetTransitions(ClusterFacts before, ClusterFacts after, BreakingC
         .formatted(set.namespace(), set.name());
   }
 
-  /** A pod whose volume is on a node that does not match any more stays Pending. */
+  /**
+   * Adds a step for new node label requirements. A pod stays Pending if its volume's Kubernetes
+   * node lacks the labels.
+   */
   private void compareNodes(String name, K8sObject was, K8sObject now) {
     Set<String> labels = nodeLabels(now);
     labels.removeAll(nodeLabels(was));
@@ -216,7 +225,7 @@ record StatefulSetTransitions(ClusterFacts before, ClusterFacts after, BreakingC
     }
   }
 
-  /** Returns the labels that a pod's node must have: {@code disk=ssd}. */
+  /** Returns the labels that a pod requires on its Kubernetes node, such as {@code disk=ssd}. */
   private static Set<String> nodeLabels(K8sObject set) {
     YamlNode pod = set.node().at("spec", "template", "spec");
     if (pod == null) {

@@ -19,8 +19,8 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /**
- * Changes of topics that the provisioning Job would refuse, and topics and users that are no longer
- * declared.
+ * Checks for topic changes that the provisioner cannot apply, and for topics and users that are no
+ * longer declared.
  */
 record TopicTransitions(ClusterFacts before, ClusterFacts after, BreakingChanges breaking) {
   private static final String TOPIC = "topic ";
@@ -47,7 +47,7 @@ record TopicTransitions(ClusterFacts before, ClusterFacts after, BreakingChanges
     drop(USER, USER_DROPPED, "keeps its credentials and ACLs in the cluster");
   }
 
-  /** Reports what was declared and no longer is, all of a kind at once. */
+  /** Reports all topics or all users that were removed from kafka.yaml in one finding. */
   private void drop(String kind, Rule rule, String consequence) {
     Map<String, Fact> dropped = new TreeMap<>();
     before.provisioned().forEach((key, was) -> {
@@ -99,8 +99,8 @@ record TopicTransitions(ClusterFacts before, ClusterFacts after, BreakingChanges
   }
 
   /**
-   * With more partitions, most keys get another one; what is there stays where it is. Returns the
-   * change where it only reorders records.
+   * Handles a partition increase, which moves most keys to new partitions. Reports it for compacted
+   * topics; otherwise returns a description for the reordering note.
    */
   private Optional<String> compareMore(String name, int partitions, int more, Fact was, Fact now) {
     if (!isCompacted(was, before) && !isCompacted(now, after)) {

@@ -27,8 +27,8 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
- * Compares what is committed with what was compiled, and reports what a running cluster cannot
- * take.
+ * Compares the compiled bundles with the committed bundles and reports changes that are unsafe for
+ * a running cluster.
  */
 public final class Transitions {
   private static final String MOVED =
@@ -49,7 +49,8 @@ public final class Transitions {
       Set<String> accepted,
       OptionCatalogues catalogues,
       Findings findings) {
-    // Every file has the name of its cluster, which an environment's directory need not have.
+    // File names start with the cluster name, which can differ from an environment's directory
+    // name.
     boolean isEnvironment = bundle.files().keySet().stream()
         .noneMatch(name -> name.startsWith(bundle.directory() + "-"));
     this.committed = committed;
@@ -60,12 +61,12 @@ public final class Transitions {
   }
 
   /**
-   * Reports changes that a running cluster cannot take, at the committed manifest.
+   * Reports unsafe changes, located at the committed manifests.
    *
-   * @param committed what the running clusters have
-   * @param bundles what was compiled
-   * @param accepted ids of rules that the user accepts
-   * @param findings gets the changes that are not accepted, and committed files that cannot be read
+   * @param committed the bundles that the clusters are running
+   * @param bundles the newly compiled bundles
+   * @param accepted the rule ids that the user accepts
+   * @param findings receives unaccepted changes and errors in reading committed files
    */
   public static BundleChanges compare(
       CommittedBundles committed, List<Bundle> bundles, Set<String> accepted, Findings findings) {
@@ -96,7 +97,7 @@ public final class Transitions {
     return new BundleChanges(added, minIsr, steps, deletions, news);
   }
 
-  /** Returns whether anything is committed of the cluster. */
+  /** Compares one bundle, and returns whether its cluster was already committed. */
   private boolean compare(Bundle bundle, Set<String> present) {
     String name = committed.name(bundle.directory());
     Map<String, String> files = committed.files(bundle.directory(), findings);
@@ -124,21 +125,21 @@ public final class Transitions {
     return isSame;
   }
 
-  /** Most new clusters need none, and are not read for it. */
+  /** A quick text check that avoids parsing new bundles without Secrets. */
   private static boolean namesSecrets(Bundle bundle) {
     return bundle.files().values().stream().anyMatch(text -> text.contains("secret"));
   }
 
   /**
-   * Adds the Secrets to create.
+   * Adds manual steps for the Secrets that must be created.
    *
-   * @param when before the push, if the cluster runs: its rolling update would stop at the first
-   *     pod. The namespace of a new cluster comes with the push
+   * @param when "before the push" for a running cluster, whose rolling update would otherwise
+   * stall; empty for a new cluster, whose namespace does not exist yet
    */
   private void addSecrets(String when, Set<String> known, ClusterFacts after) {
     Set<String> secrets = new TreeSet<>(after.secrets());
     secrets.removeAll(known);
-    // These are issued elsewhere: the goal writes none of them.
+    // Listener certificates are issued externally; the secrets goal does not write them.
     Set<String> issued = after.listenerCertificates();
     issued.retainAll(secrets);
     secrets.removeAll(issued);
@@ -160,7 +161,7 @@ public final class Transitions {
     }
   }
 
-  /** Where a merge has left conflicts, what runs may be what either side has. */
+  /** Returns both sides of any merge conflicts, since either side may be running. */
   private static List<Map<String, String>> sides(Map<String, String> committed) {
     Map<String, String> ours = new TreeMap<>();
     Map<String, String> theirs = new TreeMap<>();
@@ -173,11 +174,11 @@ public final class Transitions {
   }
 
   /**
-   * A cluster moves to another directory when it becomes an environment, or the environment gets
-   * another name; it is still the same cluster.
+   * Compares with a bundle in a previous directory. A cluster moves when it becomes an environment
+   * or its environment is renamed.
    *
-   * @param isOnlyOne whether kafka.yaml has no environments: then the one that is gone has another
-   *     name now
+   * @param isOnlyOne whether kafka.yaml has no environments, in which case a single leftover bundle
+   * is treated as this cluster under its old name
    */
   private boolean compareWithFormer(
       List<String> directories, ClusterFacts after, boolean isOnlyOne) {
@@ -200,13 +201,13 @@ public final class Transitions {
     return other.isPresent() && directories.size() == 1 && isOnlyOne && compare(other.get(), after);
   }
 
-  /** Returns what to do with the public certificate that {@code secrets} writes, if it is there. */
+  /** Returns the instruction to move the public CA certificate, if the old directory has one. */
   private String certificate(String former, ClusterFacts after) {
     String name = after.identity().replaceFirst(".*/", "") + "-ca.crt";
     return committed.has(former, name) ? "move " + name + " here, " : "";
   }
 
-  /** Returns whether both are the same cluster. */
+  /** Compares two versions of a bundle, and returns whether they describe the same cluster. */
   private boolean compare(ClusterFacts before, ClusterFacts after) {
     breaking.accept(AcceptedChanges.between(before.accepted(), after.accepted()));
     if (!before.identity().isEmpty() && !before.identity().equals(after.identity())) {
@@ -261,8 +262,8 @@ public final class Transitions {
   }
 
   /**
-   * A Job that once provisioned the cluster stays where kubectl applies the manifests. Nothing here
-   * shows whether it does, until all pods have newer defaults.
+   * Adds a step to delete a leftover provisioning Job, which {@code kubectl apply} does not prune.
+   * The Job may exist until all pods have newer defaults.
    */
   private void compareJobs(ClusterFacts before, ClusterFacts after) {
     boolean isChanged = !before.provisioned().isEmpty()
@@ -287,7 +288,10 @@ public final class Transitions {
     return texts;
   }
 
-  /** The new pods are ready long before topics have their replicas on them. */
+  /**
+   * Adds a step to wait for a scale-up, because new pods are ready long before replicas are copied
+   * to them.
+   */
   private void compareGrowth(ClusterFacts before, ClusterFacts after) {
     if (after.provisioned().containsKey("replicate *")
         && !before.nodes().keySet().containsAll(after.nodes().keySet())) {
@@ -312,7 +316,10 @@ public final class Transitions {
             "set clusterId: " + was.text()));
   }
 
-  /** The permission is for one lost disk: the next bundle should no longer have it. */
+  /**
+   * Warns if {@code reformat} stays set. It is meant for one lost disk and should be removed in the
+   * next change.
+   */
   private void compareReformats(ClusterFacts before, ClusterFacts after) {
     before.reformats().forEach((pod, was) -> {
       if (after.reformats().containsKey(pod)) {

@@ -1,5 +1,5 @@
 /**
- * The committed bundle against the new one: what a cluster that already runs cannot take, and what
- * is left to do by hand. The committed bundle is what runs, as far as a build can know.
+ * Compares a new bundle with the committed bundle, which is assumed to be running. Reports unsafe
+ * changes and lists the required manual steps.
  */
 package io.github.kafkak3s.compiler.transition;

@@ -1,6 +1,6 @@
 package io.github.kafkak3s.core.diagnostics;
 
-/** The areas of the catalogue; the first digits of an id say which one a rule belongs to. */
+/** The rule categories. The leading digits of a rule id identify its category. */
 public enum Area {
   INPUT("0", "kafka.yaml"),
   REFERENCES("1", "References and what the API server accepts"),
@@ -26,7 +26,7 @@ public enum Area {
     this.title = title;
   }
 
-  /** Returns the area of a rule's id: the one with the most digits that the id begins with. */
+  /** Returns the area with the longest digit prefix that matches the rule id. */
   public static Area of(String id) {
     Area found = INPUT;
     for (Area area : values()) {
@@ -37,7 +37,7 @@ public enum Area {
     return found;
   }
 
-  /** Returns its heading in the index of rules. */
+  /** Returns the area's heading in the rule index. */
   public String title() {
     return title;
   }

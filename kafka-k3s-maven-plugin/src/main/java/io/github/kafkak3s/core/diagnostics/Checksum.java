@@ -5,7 +5,10 @@ import java.security.MessageDigest;
 import java.security.NoSuchAlgorithmException;
 import java.util.HexFormat;
 
-/** SHA-256 over texts of which each ends with NUL, so that no two lists of texts look the same. */
+/**
+ * Computes SHA-256 over a sequence of strings. Each is terminated with NUL, so string boundaries
+ * affect the hash.
+ */
 public final class Checksum {
   private final MessageDigest digest = sha256();
 
@@ -15,12 +18,12 @@ public final class Checksum {
     return this;
   }
 
-  /** Returns the checksum as 64 hexadecimal digits, and begins anew. */
+  /** Returns the checksum as 64 hexadecimal digits and resets the digest. */
   public String hex() {
     return HexFormat.of().formatHex(digest.digest());
   }
 
-  /** Returns the 32 bytes of the checksum of bytes alone. */
+  /** Returns the 32-byte SHA-256 of the given bytes. */
   public static byte[] of(byte[] bytes) {
     return sha256().digest(bytes);
   }

@@ -1,8 +1,8 @@
 package io.github.kafkak3s.core.diagnostics;
 
 /**
- * Rules about what a bundle runs that the compiler meets first, before there is a bundle; the lint
- * judges other people's bundles by the same ones.
+ * Rules that the compiler reports before a bundle exists. The linter applies the same rules to
+ * third-party manifests.
  */
 public final class CompilerRules {
   public static final Rule EVEN_VOTERS = rule("KK2106");
@@ -22,7 +22,7 @@ public final class CompilerRules {
 
   private CompilerRules() {}
 
-  /** Returns a rule with the severity that its findings have in a kafka.yaml: the highest one. */
+  /** Returns a rule with its maximum severity, which applies to findings in kafka.yaml. */
   private static Rule rule(String id) {
     RuleTable.Row row = RuleTable.find(id).orElseThrow();
     return row.rule().withSeverity(row.maxSeverity());

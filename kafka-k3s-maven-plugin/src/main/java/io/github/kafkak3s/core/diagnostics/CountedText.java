@@ -1,12 +1,13 @@
 package io.github.kafkak3s.core.diagnostics;
 
 /**
- * A text for a regular expression of the input, whose match may take for ever.
+ * A string that counts character reads, to abort user-supplied regular expressions that backtrack
+ * excessively.
  *
- * @param step runs for each character that is read, and throws to end the match
+ * @param step called for each character read; throws to abort the match
  */
 public record CountedText(String text, Runnable step) implements CharSequence {
-  /** Returns a text that throws {@link IllegalArgumentException} after so many steps. */
+  /** Returns a string that throws {@link IllegalArgumentException} after {@code maxSteps} reads. */
   public static CountedText limited(String text, int maxSteps) {
     int[] steps = {0};
     return new CountedText(text, () -> {

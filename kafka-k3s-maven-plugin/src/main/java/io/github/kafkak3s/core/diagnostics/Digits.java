@@ -1,15 +1,17 @@
 package io.github.kafkak3s.core.diagnostics;
 
-/** What a number of a manifest is written with: 0 to 9, and no digits of other scripts. */
+/** Parses numbers with ASCII digits only, rejecting the digits of other scripts. */
 public final class Digits {
   private Digits() {}
 
-  /** Returns a number of at most so many digits; -1 where the text is none. */
+  /**
+   * Parses a number of at most {@code most} digits, or returns -1 if the text is not such a number.
+   */
   public static int number(String text, int most) {
     return !text.isEmpty() && text.length() <= most && only(text) ? Integer.parseInt(text) : -1;
   }
 
-  /** Returns whether a text holds nothing else; true for an empty one. */
+  /** Returns whether the text contains only ASCII digits; true for an empty string. */
   public static boolean only(String text) {
     for (int i = 0; i < text.length(); i++) {
       if (text.charAt(i) < '0' || text.charAt(i) > '9') {

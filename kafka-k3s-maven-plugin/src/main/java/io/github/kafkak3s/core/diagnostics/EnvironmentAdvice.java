@@ -6,35 +6,36 @@ import java.util.Optional;
 import java.util.regex.Pattern;
 
 /**
- * Advice about a line of kafka.yaml that counts for several environments: what is right for one of
- * them may weaken the others.
+ * Adjusts the help for a finding in a kafka.yaml line shared by several environments, where a fix
+ * for one environment could weaken the others.
  *
- * @param file how the user knows kafka.yaml
- * @param environments the names of its environments; empty for a file without
+ * @param file the display name of kafka.yaml
+ * @param environments the environment names; empty if the file declares none
  */
 public record EnvironmentAdvice(String file, List<String> environments) {
-  /** Of manifests that no kafka.yaml has. */
+  /** The instance for manifests that are not generated from a kafka.yaml. */
   public static final EnvironmentAdvice NONE = new EnvironmentAdvice("", List.of());
 
   private static final String OWN = "/environments/";
   private static final String SHARED = ", since this line also counts for ";
   private static final int MAX_NAMED = 4;
 
-  /** An option such as {@code log.dirs}, or a field such as {@code nodePools}. */
+  /**
+   * Matches a Kafka property such as {@code log.retention.ms} or a field such as {@code nodePools}.
+   */
   private static final Pattern NAME =
       Pattern.compile("\\b[a-z]+(?:\\.[a-z]+){2,}\\b|\\b[a-z]+[A-Z][A-Za-z]+\\b");
 
-  /** Keeps an unmodifiable copy. */
   public EnvironmentAdvice {
     environments = List.copyOf(environments);
   }
 
-  /** Returns whether a finding stands in a line that counts for several environments. */
+  /** Returns whether a finding is in a line shared by several environments. */
   public boolean isShared(Finding finding) {
     return isAbout(finding) && !finding.place().pointer().startsWith(OWN);
   }
 
-  /** Returns whether a finding may be one of some environments alone. */
+  /** Returns whether a finding points into a kafka.yaml that has several environments. */
   public boolean isAbout(Finding finding) {
     return environments.size() > 1
         && finding.place().file().equals(file)
@@ -42,11 +43,11 @@ public record EnvironmentAdvice(String file, List<String> environments) {
   }
 
   /**
-   * Returns a finding of some environments with help that leaves the others alone, and without the
-   * edit that would change them.
+   * Rewrites a finding's help to change only the affected environments. Drops the automatic fix if
+   * it would edit a shared line.
    *
-   * @param affected the first of the environments that have it
-   * @param count how many have it
+   * @param affected the affected environments; may be truncated
+   * @param count the total number of affected environments
    */
   public Finding of(Finding finding, Collection<String> affected, int count) {
     if (!isAbout(finding) || count >= environments.size()) {
@@ -72,19 +73,24 @@ public record EnvironmentAdvice(String file, List<String> environments) {
         .withFix(Optional.empty());
   }
 
-  /** Returns whether a finding is in a line that also counts for environments without it. */
+  /** Returns whether a finding is in a line shared with unaffected environments. */
   public static boolean isOfSome(Finding finding) {
     return finding.help().contains(SHARED);
   }
 
-  /** Returns whether the help names fields or options that may be those of all environments. */
+  /**
+   * Returns whether the help mentions other fields or properties, which all environments may share.
+   */
   private static boolean namesOtherFields(Finding finding) {
     String pointer = finding.place().pointer();
     String own = pointer.substring(pointer.lastIndexOf('/') + 1);
     return NAME.matcher(finding.help()).results().anyMatch(name -> !name.group().equals(own));
   }
 
-  /** Returns the way to the field that the help names; empty where it names another one. */
+  /**
+   * Returns the parent path of the finding's field if the help mentions that field; otherwise an
+   * empty string.
+   */
   private static String path(Finding finding) {
     String pointer = finding.place().pointer();
     int last = pointer.lastIndexOf('/');
@@ -93,7 +99,7 @@ public record EnvironmentAdvice(String file, List<String> environments) {
         : "";
   }
 
-  /** Returns some names in words, with {@code …} for those that are left out. */
+  /** Joins names for a message, with {@code …} if some of the {@code count} names are omitted. */
   public static String names(List<String> names, int count) {
     if (count == 2 && names.size() == 2) {
       return names.get(0) + " and " + names.get(1);

@@ -4,20 +4,20 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * One thing that is wrong, or worth knowing, at one place.
+ * An error, warning or note at a source location.
  *
- * @param rule which rule speaks
- * @param severity usually the rule's own
- * @param impact what happens in this case; usually the rule's own
- * @param place where it stands
- * @param message what is wrong and which values disagree; one line, without a full stop at its end.
- *     Control characters, which only the input can have brought in, are seen as their escapes
- * @param consequence what will happen; empty where the message says it already
- * @param help what to do about it; empty where the message says it already
- * @param related the other places that it speaks of, the most important first
- * @param cause the id of the rule whose finding is the root of this one; empty where this is a root
- * @param fix the edit of kafka.yaml that resolves it, where there is only one
- * @param identity what it is about, once a lint has settled that
+ * @param rule the rule that reported it
+ * @param severity the severity, usually the rule's default
+ * @param impact the impact in this case, usually the rule's default
+ * @param place the source location
+ * @param message a one-line description without a final period. Control characters from the input
+ * are shown as escapes
+ * @param consequence the expected effect; empty if the message covers it
+ * @param help how to fix it; empty if the message covers it
+ * @param related other relevant locations, the most important first
+ * @param cause the id of the rule that reported the root cause; empty if this is the root cause
+ * @param fix the automatic edit of kafka.yaml, if the fix is unambiguous
+ * @param identity the stable identity, assigned by the linter
  */
 public record Finding(
     Rule rule,
@@ -33,30 +33,28 @@ public record Finding(
     Identity identity)
     implements Comparable<Finding> {
   /**
-   * What a finding is about, and what makes it the same one in the next run.
+   * Identifies a finding across runs.
    *
-   * @param object its Kubernetes object: {@code apps StatefulSet kafka/kafka}; the file where it is
-   *     about none
-   * @param pointer where in the object: a JSON pointer, empty for the object itself
-   * @param fingerprint 32 hexadecimal digits that stay the same while only lines move; unique in a
-   *     run
+   * @param object the Kubernetes object, such as {@code apps StatefulSet kafka/kafka}, or the file
+   * if there is no object
+   * @param pointer the JSON pointer in the object; empty for the object itself
+   * @param fingerprint 32 hexadecimal digits, unique in a run and stable when lines move
    */
   public record Identity(String object, String pointer, String fingerprint) {
-    /** Of a finding that no lint has settled. */
+    /** The identity of a finding that the linter has not processed. */
     public static final Identity UNKNOWN = new Identity("", "", "");
   }
 
-  /** Keeps what it is given. */
   public Finding {
     related = List.copyOf(related);
   }
 
-  /** Makes a finding about one place only, with the rule's own severity. */
+  /** Creates a finding without related locations, using the rule's default severity. */
   public Finding(Rule rule, Place place, String message, String help) {
     this(rule, rule.severity(), place, message, help);
   }
 
-  /** Makes a finding about one place only. */
+  /** Creates a finding without related locations. */
   public Finding(Rule rule, Severity severity, Place place, String message, String help) {
     this(
         rule,
@@ -72,7 +70,7 @@ public record Finding(
         Identity.UNKNOWN);
   }
 
-  // Texts are made visible when they are read: of many thousand findings, most are only counted.
+  // Escape lazily: in runs with thousands of findings, most are only counted.
 
   /** Returns the message as one line of visible characters. */
   @Override
@@ -97,49 +95,49 @@ public record Finding(
         rule, other, impact, place, message, consequence, help, related, cause, fix, identity);
   }
 
-  /** Returns this finding with other impact than its rule usually prevents. */
+  /** Returns a copy with the given impact. */
   public Finding withImpact(Impact other) {
     return new Finding(
         rule, severity, other, place, message, consequence, help, related, cause, fix, identity);
   }
 
-  /** Returns this finding with another message. */
+  /** Returns a copy with the given message. */
   public Finding withMessage(String other) {
     return new Finding(
         rule, severity, impact, place, other, consequence, help, related, cause, fix, identity);
   }
 
-  /** Returns this finding at another place, with other related ones. */
+  /** Returns a copy with the given location and related locations. */
   public Finding at(Place other, List<Related> others) {
     return new Finding(
         rule, severity, impact, other, message, consequence, help, others, cause, fix, identity);
   }
 
-  /** Returns this finding with what will happen. */
+  /** Returns a copy with the given consequence. */
   public Finding withConsequence(String other) {
     return new Finding(
         rule, severity, impact, place, message, other, help, related, cause, fix, identity);
   }
 
-  /** Returns this finding with other words about what to do. */
+  /** Returns a copy with the given help text. */
   public Finding withHelp(String other) {
     return new Finding(
         rule, severity, impact, place, message, consequence, other, related, cause, fix, identity);
   }
 
-  /** Returns this finding as a consequence of another rule's one; of none where that is empty. */
+  /** Returns a copy marked as caused by the given rule. An empty id marks it as a root cause. */
   public Finding causedBy(String ruleId) {
     return new Finding(
         rule, severity, impact, place, message, consequence, help, related, ruleId, fix, identity);
   }
 
-  /** Returns this finding with the edit that resolves it. */
+  /** Returns a copy with the given automatic fix. */
   public Finding withFix(Optional<Fix> edit) {
     return new Finding(
         rule, severity, impact, place, message, consequence, help, related, cause, edit, identity);
   }
 
-  /** Returns this finding with what it is about. */
+  /** Returns a copy with the given identity. */
   public Finding identifiedAs(Identity other) {
     return new Finding(
         rule, severity, impact, place, message, consequence, help, related, cause, fix, other);
@@ -188,9 +186,7 @@ public record Finding(
     return order == 0 ? message.compareTo(other.message) : order;
   }
 
-  /**
-   * Returns the first line as people and editors read it: {@code place: severity id slug: message}.
-   */
+  /** Formats the finding for consoles and editors: {@code place: severity id slug: message}. */
   @Override
   public String toString() {
     return place + ": " + severity.label() + " " + rule.id() + " " + rule.slug() + ": " + message();

@@ -10,7 +10,7 @@ public final class Findings {
   private final List<Finding> all = new ArrayList<>();
   private int errors;
 
-  /** Adds a finding with the rule's own severity. */
+  /** Adds a finding with the rule's default severity. */
   public void add(Rule rule, Place place, String message, String help) {
     add(new Finding(rule, place, message, help));
   }
@@ -30,8 +30,8 @@ public final class Findings {
   }
 
   /**
-   * Returns how many errors have been added; what a caller compares to see whether a step went
-   * well.
+   * Returns the number of errors so far. Callers compare it before and after a step to detect
+   * failure.
    */
   public int errorCount() {
     return errors;
@@ -42,7 +42,7 @@ public final class Findings {
     return errors > 0;
   }
 
-  /** Returns the distinct findings in the order of their places. */
+  /** Returns the distinct findings, sorted by source location. */
   public List<Finding> sorted() {
     List<Finding> sorted = new ArrayList<>(new LinkedHashSet<>(all));
     Collections.sort(sorted);

@@ -1,25 +1,26 @@
 package io.github.kafkak3s.core.diagnostics;
 
 /**
- * The edit of kafka.yaml that resolves a finding, where there is only one that can be meant. What
- * takes a choice is a help text.
+ * An automatic edit of kafka.yaml that resolves a finding. Only unambiguous edits are fixes;
+ * choices are described in the help text.
  */
 public sealed interface Fix {
-  /** The entry or comment does nothing and goes. */
+  /** Removes an entry or comment that has no effect. */
   record Remove() implements Fix {}
 
   /**
-   * A field or option gets its only right value.
+   * Sets a field or property to its only valid value.
    *
-   * @param name its name; nothing is changed where the finding is answered somewhere else
+   * @param name the field or property name; nothing is edited if the finding points to a different
+   * key
    * @param value the new value
    */
   record Replace(String name, String value) implements Fix {}
 
   /**
-   * A number becomes one less, but never less than two.
+   * Decrements a number, but not below two.
    *
-   * @param name the name of its field or option, or the end of it
+   * @param name the field or property name, or its suffix
    */
   record Decrement(String name) implements Fix {}
 }

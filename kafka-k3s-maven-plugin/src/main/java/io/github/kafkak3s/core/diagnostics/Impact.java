@@ -1,10 +1,13 @@
 package io.github.kafkak3s.core.diagnostics;
 
-/** What a rule prevents; declared from the worst to the least, which is the order on a console. */
+/**
+ * The effect of violating a rule. Constants are ordered from most to least severe, as on the
+ * console.
+ */
 public enum Impact {
-  /** Records are lost by an ordinary event, such as a restart. */
+  /** An ordinary event, such as a restart, loses records. */
   RECORDS_LOST,
-  /** Pods cannot start, or form no quorum. */
+  /** Pods cannot start or cannot form a quorum. */
   CANNOT_RUN,
   /** Kafka starts, but followers cannot fetch from their leaders. */
   CANNOT_REPLICATE,
@@ -16,15 +19,18 @@ public enum Impact {
   NO_EXTERNAL_ACCESS,
   /** The API server rejects an object. */
   REJECTED,
-  /** One failure, restart or update makes the cluster unavailable; a lost disk loses records. */
+  /**
+   * A single failure, restart or update makes the cluster unavailable, or a lost disk loses
+   * records.
+   */
   UNAVAILABLE,
-  /** Anything else. */
+  /** Any other impact. */
   OTHER,
   /**
-   * Nothing in a cluster for tests: an attacker, a lost node or a busy day harms one that others
-   * depend on. The console names such warnings in one line.
+   * Harmless in a test cluster but risky in production, under attack, node loss or load. The
+   * console summarizes these warnings in one line.
    */
   IN_PRODUCTION,
-  /** None: an info that leads to no change. Reports list it; the console does not count it. */
+  /** Information that needs no action. Reports list it, but the console does not count it. */
   NONE
 }

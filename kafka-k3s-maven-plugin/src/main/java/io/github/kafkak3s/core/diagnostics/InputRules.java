@@ -1,9 +1,6 @@
 package io.github.kafkak3s.core.diagnostics;
 
-/**
- * The rules about kafka.yaml itself and about the files around it; they apply before there is a
- * bundle.
- */
+/** The rules for kafka.yaml and related files, which apply before a bundle exists. */
 public final class InputRules {
   public static final Rule SYNTAX = RuleTable.rule("KK0001");
   public static final Rule UNKNOWN_FIELD = RuleTable.rule("KK0002");

@@ -5,7 +5,7 @@ import java.util.Locale;
 import java.util.Optional;
 import java.util.regex.Pattern;
 
-/** Finds the name that was probably meant. */
+/** Suggests corrections for misspelled names. */
 public final class NearestName {
   private static final int MAX_LENGTH = 120;
   private static final int MIN_WORD = 4;
@@ -15,9 +15,8 @@ public final class NearestName {
   private NearestName() {}
 
   /**
-   * Returns the candidate with the smallest edit distance (insert, delete, replace, swap of
-   * neighbours; case ignored), if it is near enough to be worth a proposal: at most a third of the
-   * longer name. The first of equals wins.
+   * Returns the candidate with the smallest case-insensitive Damerau-Levenshtein distance, if that
+   * is at most a third of the longer name's length. Ties go to the first candidate.
    */
   public static Optional<String> of(String name, Collection<String> candidates) {
     if (name.length() > MAX_LENGTH) {
@@ -40,15 +39,14 @@ public final class NearestName {
     return Optional.ofNullable(best);
   }
 
-  /** Returns {@code did you mean "x"?} for the nearest candidate, or an empty text. */
+  /** Returns {@code did you mean "x"?} for the nearest candidate, or an empty string. */
   public static String hint(String name, Collection<String> candidates) {
     return of(name, candidates).map(near -> "did you mean \"" + near + "\"?").orElse("");
   }
 
   /**
-   * Returns whether a name is another one with a typing error, and not merely similar: one letter
-   * of one word is wrong, missing, added or swapped. Names with other numbers are other names, and
-   * so are words of less than four letters.
+   * Returns whether two names differ by at most one typo: a wrong, missing, added or swapped letter
+   * in one word. Words with digits or fewer than four letters must match exactly.
    */
   public static boolean isTypo(String name, String other) {
     String[] words = name.toLowerCase(Locale.ROOT).split(SEPARATOR, -1);
@@ -70,7 +68,7 @@ public final class NearestName {
     return typos <= 1;
   }
 
-  /** Returns whether one letter is wrong, missing or added, or two have changed places. */
+  /** Returns whether two strings differ by one wrong, missing, added or swapped letter. */
   public static boolean isOneOff(String name, String other) {
     return Math.abs(name.length() - other.length()) <= 1 && distance(name, other) == 1;
   }

@@ -1,22 +1,21 @@
 package io.github.kafkak3s.core.diagnostics;
 
 /**
- * Where something stands.
+ * A location in a source file.
  *
- * @param file path as the user knows it, relative to the project, with {@code /} on every system
- * @param line counted from 1; 0 where the whole file is meant
- * @param column counted from 1 in code points; 0 where the whole file is meant
- * @param pointer JSON pointer (RFC 6901) of the value inside its document; empty for the document
- *     itself
+ * @param file the project-relative path, with {@code /} on every platform
+ * @param line the 1-based line; 0 for the whole file
+ * @param column the 1-based column in code points; 0 for the whole file
+ * @param pointer the value's JSON pointer (RFC 6901) in its document; empty for the document itself
  */
 public record Place(String file, int line, int column, String pointer)
     implements Comparable<Place> {
-  /** Returns the place that means a whole file. */
+  /** Returns the location of a whole file. */
   public static Place ofFile(String file) {
     return new Place(file, 0, 0, "");
   }
 
-  /** Returns the place of the character that follows the beginning of a file. */
+  /** Returns the location just after the given prefix of a file's content. */
   public static Place after(String file, String beginning) {
     int line = 1 + (int) beginning.chars().filter(c -> c == '\n').count();
     int column = 1 + beginning.codePointCount(beginning.lastIndexOf('\n') + 1, beginning.length());
@@ -36,8 +35,8 @@ public record Place(String file, int line, int column, String pointer)
     return order == 0 ? pointer.compareTo(other.pointer) : order;
   }
 
-  // Written out: what a record makes of its own is linked at run time, and places are compared
-  // often.
+  // Hand-written for speed: generated record methods are slow to bootstrap, and locations are
+  // compared often.
   @Override
   public boolean equals(Object other) {
     return other instanceof Place place
@@ -52,7 +51,7 @@ public record Place(String file, int line, int column, String pointer)
     return (file.hashCode() * 31 + line) * 31 + column;
   }
 
-  /** Returns {@code file:line:column}, or the file alone where the whole file is meant. */
+  /** Returns {@code file:line:column}, or only the file for a whole-file location. */
   @Override
   public String toString() {
     return line == 0 ? file : file + ":" + line + ":" + column;

@@ -1,9 +1,9 @@
 package io.github.kafkak3s.core.diagnostics;
 
 /**
- * A second place that a finding speaks of.
+ * A secondary location of a finding.
  *
- * @param place where it is
- * @param text what is there, in a few words
+ * @param place the source location
+ * @param text a short label for the location
  */
 public record Related(Place place, String text) {}

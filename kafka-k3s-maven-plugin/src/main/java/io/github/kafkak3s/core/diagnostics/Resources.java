@@ -14,11 +14,14 @@ import java.util.TreeMap;
 import java.util.zip.ZipEntry;
 import java.util.zip.ZipFile;
 
-/** Texts that the build packs beside classes. */
+/** Reads classpath resources packaged with the plugin. */
 public final class Resources {
   private Resources() {}
 
-  /** Returns a text with line ends as it was written: a checkout with CRLF must not reach pods. */
+  /**
+   * Reads a text resource with LF line endings, so that a CRLF checkout does not affect generated
+   * files.
+   */
   public static String text(Class<?> beside, String name) {
     return text(bytes(beside, name));
   }
@@ -27,7 +30,7 @@ public final class Resources {
     return new String(bytes, StandardCharsets.UTF_8).replace("\r\n", "\n");
   }
 
-  /** Returns the texts of a directory such as {@code pages/}, by the names of their files. */
+  /** Reads all text resources in a directory such as {@code pages/}, by file name. */
   static Map<String, String> all(Class<?> beside, String directory) {
     String prefix = beside.getPackageName().replace('.', '/') + "/" + directory;
     Map<String, String> texts = new TreeMap<>();
@@ -40,7 +43,7 @@ public final class Resources {
         }
         return texts;
       }
-      // A class loader would ask each of its parents for each file.
+      // Read the jar directly: a class loader would query all its parents for each file.
       try (ZipFile jar = new ZipFile(classes)) {
         for (ZipEntry entry : Collections.list(jar.entries())) {
           if (entry.getName().startsWith(prefix) && !entry.isDirectory()) {
@@ -63,7 +66,7 @@ public final class Resources {
     }
   }
 
-  /** Returns the lines of a table, without those that begin with {@code #}. */
+  /** Returns the lines of a resource, skipping {@code #} comments. */
   public static List<String> lines(Class<?> owner, String name) {
     String text = text(owner, name);
     List<String> lines = new ArrayList<>();
@@ -75,7 +78,7 @@ public final class Resources {
     return lines;
   }
 
-  /** Returns the lines of a table, each taken apart at its tabs. */
+  /** Returns the rows of a tab-separated resource. */
   public static List<String[]> rows(Class<?> owner, String name) {
     return lines(owner, name).stream().map(line -> line.split("\t")).toList();
   }

@@ -3,15 +3,15 @@ package io.github.kafkak3s.core.diagnostics;
 import java.util.List;
 
 /**
- * A rule's identity and its facts: a row of {@link RuleTable}, shared by message, documentation,
- * suppression and every output format.
+ * A rule's metadata from {@link RuleTable}, shared by messages, documentation, suppressions and
+ * reports.
  *
  * @param id {@code KK} and four digits; never reused
  * @param slug the rule's short name in lower case with hyphens
- * @param impact what it prevents
- * @param severity the severity of its findings, unless a finding says otherwise
- * @param summary when it fires, in one line without a full stop
- * @param oldSlugs names that it had before; links and suppressions go on to understand them
+ * @param impact the effect of a violation
+ * @param severity the default severity of its findings
+ * @param summary a one-line description without a final period
+ * @param oldSlugs previous slugs, which remain valid in links and suppressions
  */
 public record Rule(
     String id,
@@ -30,17 +30,17 @@ public record Rule(
     return id.hashCode();
   }
 
-  /** Returns this rule for findings of another severity. */
+  /** Returns a copy with the given default severity. */
   Rule withSeverity(Severity other) {
     return new Rule(id, slug, impact, other, summary, oldSlugs);
   }
 
-  /** Returns whether it has this id or this name, or once had the name. */
+  /** Returns whether the name is this rule's id, slug or a previous slug. */
   public boolean isNamed(String name) {
     return id.equals(name) || slug.equals(name) || oldSlugs.contains(name);
   }
 
-  /** Returns the name of its page: {@code KK3501-no-write-slack.md}. */
+  /** Returns the file name of the rule's page, such as {@code KK3501-no-write-slack.md}. */
   public String page() {
     return id + "-" + slug + ".md";
   }

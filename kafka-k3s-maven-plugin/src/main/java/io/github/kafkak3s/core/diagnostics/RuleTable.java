@@ -10,25 +10,23 @@ import java.util.Optional;
 import java.util.TreeMap;
 
 /**
- * Every rule, as the heads of the pages in docs/rules declare them. The name of a page is the
- * rule's id, which is never used again, and its name. The head stands between two lines
- * {@code ---}:
- *
+ * The catalogue of all rules, read from the front matter of the pages in docs/rules. A page's file
+ * name consists of the rule's id, which is never reused, and its slug. The front matter keys are:
  * <pre>
- * summary       when it reports; the index of docs/rules and reports show it
- * severity      of its findings; warning..error where some are errors
- * impact        what it prevents, see {@link Impact}
- * check         its class below lint.rules; without one the compiler or a goal reports it
- * retired       true, or the id that reports its findings now; the summary says why.
- *               Suppressions and baselines may go on to name it
- * was           names that it had before: they stay valid
- * per-value     true: an object may have several findings, not one with related places
- * precedes      less exact rules, which are silent about the same value beside it; with
- *               object:, cluster: or service: about the same one of those
- * follows       rules whose findings cause its own, the likeliest first
- * yaml-field    for manifests that kafka.yaml compiles to: the field that answers it,
- * yaml-help     what to do instead,
- * yaml-ignored  true: the compiler writes it on purpose, so an info leads to no change
+ * summary       one-line description, shown in the rule index and in reports
+ * severity      default severity; warning..error if some findings are errors
+ * impact        the effect of a violation, see {@link Impact}
+ * check         class under lint.rules; omitted if the compiler or a goal reports the rule
+ * retired       true, or the id of the replacement rule; the summary gives the reason.
+ *               Suppressions and baselines may still use the retired id
+ * was           previous slugs, which remain valid
+ * per-value     true to report each value separately instead of as related locations
+ * precedes      less specific rules that this rule suppresses for the same value; prefix with
+ *               object:, cluster: or service: to widen the scope
+ * follows       rules whose findings can be the root cause, most likely first
+ * yaml-field    for generated manifests: the kafka.yaml field that fixes the finding
+ * yaml-help     for generated manifests: replacement help text
+ * yaml-ignored  true if the compiler generates this on purpose, so an info needs no action
  * </pre>
  */
 public final class RuleTable {
@@ -38,21 +36,21 @@ public final class RuleTable {
   private static final Map<String, Row> ROWS = readAll();
 
   /**
-   * One row.
+   * A rule with the rest of its front matter.
    *
    * @param rule the rule
-   * @param maxSeverity the highest severity that one of its findings may have
-   * @param check the class below {@code lint.rules} that looks for it; empty where the compiler or
-   *     a goal reports it
-   * @param more the other keys of its head; the value of a flag is empty
+   * @param maxSeverity the highest severity that its findings can have
+   * @param check the class under {@code lint.rules} that implements it; empty if the compiler or a
+   * goal reports it
+   * @param more the remaining front matter keys; flags have an empty value
    */
   public record Row(Rule rule, Severity maxSeverity, String check, Map<String, String> more) {
-    /** Returns whether nothing is reported under its id any more. */
+    /** Returns whether the rule is no longer reported under this id. */
     public boolean isRetired() {
       return more.containsKey(RETIRED);
     }
 
-    /** Returns the rule that reports its findings today: for most rows its own. */
+    /** Returns the replacement of a retired rule if it has one, otherwise this rule. */
     public Rule current() {
       String other = more.getOrDefault(RETIRED, "");
       return other.isEmpty() ? rule : RuleTable.rule(other);
@@ -61,22 +59,22 @@ public final class RuleTable {
 
   private RuleTable() {}
 
-  /** Returns every row in the order of the ids. */
+  /** Returns all rows, sorted by id. */
   public static Collection<Row> rows() {
     return ROWS.values();
   }
 
-  /** Returns the rule with an id that the table has. */
+  /** Returns the rule with the given id, which must exist. */
   public static Rule rule(String id) {
     return ROWS.get(id).rule();
   }
 
-  /** Returns a row by the rule's id, its name or a name that it once had. */
+  /** Finds a row by rule id, slug or previous slug. */
   public static Optional<Row> find(String name) {
     return rows().stream().filter(row -> row.rule().isNamed(name)).findFirst();
   }
 
-  /** Returns the names of all rules that may be reported. */
+  /** Returns the slugs of all rules that are not retired. */
   public static List<String> slugs() {
     return rows().stream()
         .filter(row -> !row.isRetired())
@@ -84,7 +82,7 @@ public final class RuleTable {
         .toList();
   }
 
-  /** Returns the ids of retired rules whose findings a rule reports today. */
+  /** Returns the ids of the retired rules that the given rule replaces. */
   public static List<String> predecessors(String id) {
     return rows().stream()
         .filter(row -> id.equals(row.more().get(RETIRED)))
@@ -92,7 +90,7 @@ public final class RuleTable {
         .toList();
   }
 
-  /** Returns the page of a rule, without its head. */
+  /** Returns a rule's page without its front matter. */
   public static String page(Rule rule) {
     String text = Resources.text(RuleTable.class, PAGES + rule.page());
     return text.substring(text.indexOf(END_OF_HEAD) + END_OF_HEAD.length());
@@ -110,10 +108,10 @@ public final class RuleTable {
   }
 
   /**
-   * Reads the head of a page. It is YAML, of which only {@code key: value} and single quotes are
-   * read: a parser would take longer than all rules together.
+   * Parses a page's front matter. Only {@code key: value} lines and single quotes are supported,
+   * because a full YAML parser would take longer than running all rules.
    *
-   * @throws IllegalArgumentException if the head is not written as this class says
+   * @throws IllegalArgumentException if the front matter is incomplete or invalid
    */
   static Row read(String file, String page) {
     Map<String, String> head = new LinkedHashMap<>();

@@ -3,7 +3,7 @@ package io.github.kafkak3s.core.diagnostics;
 import java.util.List;
 import java.util.Locale;
 
-/** Hides what may be secret in a line of a foreign text that is shown. */
+/** Masks possible secrets in source lines that are shown to the user. */
 public final class SecretMask {
   private static final String HIDDEN = "***";
   private static final List<String> NAMES = List.of("""
@@ -11,17 +11,17 @@ public final class SecretMask {
       access_key access-key access.key privatekey private_key private-key private.key jaas user_ \
       """.split(" "));
 
-  /** How long a word of base64 may be before it is taken for key material. */
+  /** Base64 strings of at least this length are treated as key material. */
   private static final int MAX_WORD_LENGTH = 64;
 
   private SecretMask() {}
 
   /**
-   * Returns a line without what may be secret in it.
+   * Returns the line with possible secrets masked.
    *
-   * @param line the line
-   * @param lineBefore the line before it, which may name what this one gives: {@code - name: …}
-   * @param isSecret whether it stands in a Secret, where every value is hidden
+   * @param line the source line
+   * @param lineBefore the previous line, which may hold the variable name: {@code - name: …}
+   * @param isSecret whether the line is in a Secret, where every value is masked
    */
   public static String mask(String line, String lineBefore, boolean isSecret) {
     if (line.contains("-----BEGIN") || isWordOfKey(line.strip())) {
@@ -55,7 +55,7 @@ public final class SecretMask {
     return first;
   }
 
-  /** Cuts off what follows the first sign between a name and its value. */
+  /** Masks everything after the first {@code :} or {@code =} separator. */
   private static String withoutValue(String line, int from) {
     for (int i = from; i < line.length() - 1; i++) {
       char c = line.charAt(i);

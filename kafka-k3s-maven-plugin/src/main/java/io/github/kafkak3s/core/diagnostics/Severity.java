@@ -2,19 +2,19 @@ package io.github.kafkak3s.core.diagnostics;
 
 import java.util.Locale;
 
-/** How bad a finding is; declared from the highest severity to the lowest. */
+/** The severity of a finding, ordered from highest to lowest. */
 public enum Severity {
   /**
-   * It happens by itself: it cannot be compiled, the API server rejects it, Kafka does not start or
-   * cannot be reached, an ordinary restart loses records, or somebody can get in.
+   * A problem that needs no trigger: compilation fails, the API server rejects an object, Kafka
+   * does not start or is unreachable, a normal restart loses records, or access is unprotected.
    */
   ERROR,
-  /** It works until an event, such as a drain, a failed node or a full heap. */
+  /** A problem that needs a trigger, such as a drain, a node failure or a full heap. */
   WARNING,
-  /** Worth knowing; nothing has to be done. */
+  /** Information that needs no action. */
   INFO;
 
-  /** Returns the word that people read: {@code error}, {@code warning} or {@code info}. */
+  /** Returns the display label: {@code error}, {@code warning} or {@code info}. */
   public String label() {
     return name().toLowerCase(Locale.ROOT);
   }

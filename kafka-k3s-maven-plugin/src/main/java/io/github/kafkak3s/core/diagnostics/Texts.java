@@ -2,15 +2,15 @@ package io.github.kafkak3s.core.diagnostics;
 
 import java.util.List;
 
-/** How texts of the input appear in messages. */
+/** Formats untrusted input for display in messages. */
 public final class Texts {
   private static final int MAX_LENGTH = 60;
 
   private Texts() {}
 
   /**
-   * Returns a text fit for one line of a message: at most 60 characters, those that are not seen
-   * replaced, and blanks that only look like one as escapes, {@code \\u00a0}.
+   * Shortens text to 60 characters for a one-line message. Invisible characters are replaced, and
+   * non-ASCII spaces are shown as Unicode escapes.
    */
   public static String shown(String text) {
     StringBuilder clean = new StringBuilder(Math.min(text.length(), MAX_LENGTH + 1));
@@ -27,11 +27,11 @@ public final class Texts {
     return at < text.length() ? clean.append('…').toString() : clean.toString();
   }
 
-  /** Returns a text with an escape, {@code \\u202e}, in place of each character that is hidden. */
+  /** Replaces each invisible character with its Unicode escape. */
   public static String visible(String text) {
     int length = text.length();
     int at = 0;
-    // Nearly every text is of ASCII.
+    // Fast path for printable ASCII.
     while (at < length && text.charAt(at) >= 0x20 && text.charAt(at) < 0x7F) {
       at++;
     }
@@ -62,15 +62,15 @@ public final class Texts {
         : String.join(", ", names.subList(0, last)) + " and " + names.get(last);
   }
 
-  /** Appends the escape of a character, {@code \\u001b}. */
+  /** Appends the Unicode escape of a code point. */
   public static void appendEscape(StringBuilder out, int point) {
     String digits = Integer.toHexString(point);
     out.append("\\u").append("0".repeat(Math.max(0, 4 - digits.length()))).append(digits);
   }
 
   /**
-   * Returns whether a character has no picture of its own, moves the cursor, turns the direction of
-   * writing or is half of one.
+   * Returns whether a code point is a control, format, separator or surrogate character, or a
+   * noncharacter.
    */
   public static boolean isHidden(int point) {
     if (point < 0x7F) {

@@ -40,7 +40,7 @@ public final class TransitionRules {
     return RuleTable.rule(id);
   }
 
-  /** Returns the ids of all of them; each may be accepted by name. */
+  /** Returns the ids of all transition rules, which users can accept individually. */
   public static List<String> ids() {
     return List.copyOf(IDS);
   }

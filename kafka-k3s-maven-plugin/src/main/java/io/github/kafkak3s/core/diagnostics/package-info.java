@@ -1,5 +1,5 @@
 /**
- * What can be said about an input and where: findings, their rules, severities and places. Knows no
- * YAML, no Kafka and no Kubernetes; every other package may use it.
+ * Findings, rules, severities and source locations. This package does not depend on YAML, Kafka or
+ * Kubernetes types, so every other package may use it.
  */
 package io.github.kafkak3s.core.diagnostics;

@@ -7,14 +7,14 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * An option that a release does not define where it stands, and where it might have come from.
+ * Classifies a config property that a Kafka release does not define for the given scope.
  *
- * @param catalogue the release's options
- * @param kind where the option stands
+ * @param catalogue the release's config properties
+ * @param kind the scope in which the property is set
  */
 record AbsentOption(OptionCatalogue catalogue, OptionKind kind, String name) {
 
-  /** Returns its status: removed, of a later release, misplaced or unknown. */
+  /** Returns whether the property is removed, from a later release, misplaced or unknown. */
   OptionStatus status() {
     OptionHistory history = catalogue.history();
     List<KafkaRelease> homes = history.releases(kind, name);
@@ -90,7 +90,7 @@ record AbsentOption(OptionCatalogue catalogue, OptionKind kind, String name) {
         counterpart.isEmpty() ? "" : "use " + counterpart);
   }
 
-  /** Returns the option of the wanted kind that means the same, empty where there is none. */
+  /** Returns the equivalent property in this scope, or an empty string. */
   private String counterpart(KafkaOption option) {
     return switch (kind) {
       case BROKER -> option.brokerName().orElse("");

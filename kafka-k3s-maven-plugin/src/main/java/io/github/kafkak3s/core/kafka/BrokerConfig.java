@@ -3,21 +3,21 @@ package io.github.kafkak3s.core.kafka;
 import java.util.Map;
 
 /**
- * The options of a broker over the defaults of its release. A number that is invalid counts as not
- * written: it is reported where it stands.
+ * A broker's config with the defaults of its Kafka release. Invalid numbers are reported elsewhere
+ * and treated as unset here.
  */
 public record BrokerConfig(Map<String, String> written, OptionCatalogue catalogue) {
-  /** Returns an option's text; empty where it is not written and has no default. */
+  /** Returns a property's value or default, or an empty string if it has neither. */
   public String text(String name) {
     return written.containsKey(name) ? written.get(name).strip() : catalogue.defaultOf(name);
   }
 
-  /** Returns the number of an option that has a default. */
+  /** Returns the value of a numeric property that has a default. */
   public long number(String name) {
     return number(written, name, Long.parseLong(catalogue.defaultOf(name)));
   }
 
-  /** Returns the number that a topic has of an option: its own, else that of the broker. */
+  /** Returns a topic's value of a numeric property, falling back to the broker's. */
   public long number(Map<String, String> topic, String name) {
     KafkaOption option = catalogue.option(OptionKind.TOPIC, name).orElseThrow();
     return number(
@@ -36,7 +36,10 @@ public record BrokerConfig(Map<String, String> written, OptionCatalogue catalogu
     }
   }
 
-  /** Returns how long records are kept, by the finest unit that is written; negative for ever. */
+  /**
+   * Returns the retention time from the most precise property that is set; negative means
+   * unlimited.
+   */
   public long retentionMillis() {
     long hours = number("log.retention.hours");
     long minutes = number(written, "log.retention.minutes", hours < 0 ? -1 : hours * 60);

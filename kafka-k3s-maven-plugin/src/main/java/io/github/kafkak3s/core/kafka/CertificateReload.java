@@ -1,11 +1,15 @@
 package io.github.kafkak3s.core.kafka;
 
-/** How a generated pod tells Kafka to read its certificates at each new connection. */
+/**
+ * The settings that make Kafka in a generated pod reload its certificates for each new connection.
+ */
 public final class CertificateReload {
-  /** The option that names the class which makes Kafka's TLS engines (KIP-519). */
+  /** The property that selects Kafka's SSL engine factory (KIP-519). */
   public static final String OPTION = "ssl.engine.factory.class";
 
-  /** The class in {@code node.jar}; for it {@code ssl.keystore.location} is a directory. */
+  /**
+   * The factory class in {@code node.jar}. It treats {@code ssl.keystore.location} as a directory.
+   */
   public static final String CLASS = "io.github.kafkak3s.node.MountedCertificate";
 
   private CertificateReload() {}

@@ -6,16 +6,19 @@ import java.util.Map;
 import java.util.regex.Pattern;
 
 /**
- * How a client connects, in the forms that clients read. Certificates and keys are in the options
- * themselves, so that a client needs one file.
+ * A client's connection settings, convertible to the formats of common clients. Certificates and
+ * keys are inlined, so a client needs only one file.
  *
- * @param java the options of Kafka's own client
+ * @param java the properties for Kafka's Java client
  */
 public record ClientOptions(Map<String, String> java) {
   private static final String ADDRESS = "bootstrap.servers";
   private static final String LOGIN = "sasl.jaas.config";
 
-  /** What librdkafka calls otherwise (its CONFIGURATION.md); an empty name where it has none. */
+  /**
+   * The librdkafka names of properties that differ (see its CONFIGURATION.md); empty if there is no
+   * equivalent.
+   */
   private static final Map<String, String> LIBRDKAFKA = Map.of(
       "ssl.truststore.type", "",
       "ssl.truststore.certificates", "ssl.ca.pem",
@@ -27,7 +30,7 @@ public record ClientOptions(Map<String, String> java) {
       "config.providers", "",
       "config.providers.env.class", "");
 
-  /** What it has in place of the options of a login module. */
+  /** The librdkafka equivalents of JAAS login module options. */
   private static final Map<String, String> LOGIN_OPTIONS = Map.of(
       "username", "sasl.username",
       "password", "sasl.password",
@@ -35,26 +38,29 @@ public record ClientOptions(Map<String, String> java) {
       "scope", "sasl.oauthbearer.scope",
       "ssl.truststore.certificates", "https.ca.pem");
 
-  /** A certificate in PEM, which a login module has in one line. */
+  /** Matches a PEM block, which a JAAS config holds on one line. */
   private static final Pattern PEM =
       Pattern.compile("(-----BEGIN [A-Z ]+-----)([^-]+)(-----END [A-Z ]+-----)\\s*");
 
-  /** How Kafka names a variable of the environment, for Spring a default of {@code env}. */
+  /**
+   * Matches Kafka's environment variable syntax, which Spring would misread as a default for {@code
+   * env}.
+   */
   private static final Pattern VARIABLE = Pattern.compile("\\$\\{env:(\\w+)}");
 
-  /** Returns the address that clients start from: {@code host:port}. */
+  /** Returns {@code bootstrap.servers} as {@code host:port}. */
   public String bootstrapServers() {
     return java.get(ADDRESS);
   }
 
-  /** Returns the file for Kafka's own client. */
+  /** Returns the properties file for Kafka's Java client. */
   public String properties() {
     return PropertiesText.write(java);
   }
 
   /**
-   * Returns the file for Spring Boot, whose default for the address would replace one among the
-   * other options.
+   * Returns the properties file for Spring Boot. The bootstrap address uses Spring's own key, whose
+   * default would otherwise override it.
    */
   public String spring() {
     Map<String, String> options = new LinkedHashMap<>();
@@ -65,8 +71,8 @@ public record ClientOptions(Map<String, String> java) {
   }
 
   /**
-   * Returns the JSON object for librdkafka, the client of Python, .NET, Node.js and others. A
-   * secret that Java's client takes from its environment is left out.
+   * Returns the JSON config for librdkafka, which the Python, .NET and Node.js clients use. Secrets
+   * that the Java client reads from the environment are omitted.
    */
   public String librdkafka() {
     Map<String, Object> options = new LinkedHashMap<>();
@@ -100,7 +106,7 @@ public record ClientOptions(Map<String, String> java) {
     return options;
   }
 
-  /** Writes certificates as OpenSSL reads them: in lines of 64 characters. */
+  /** Wraps PEM blocks at 64 characters, as OpenSSL requires. */
   private static String inLines(String value) {
     return PEM.matcher(value)
         .replaceAll(found -> found.group(1)
@@ -111,9 +117,9 @@ public record ClientOptions(Map<String, String> java) {
   }
 
   /**
-   * Returns all of these files, as a Secret has them.
+   * Returns all client files by their Secret key.
    *
-   * @param listener what is added to their names; empty for the listener that most clients use
+   * @param listener the suffix for the file names; empty for the default listener
    */
   public Map<String, String> files(String listener) {
     String suffix = listener.isEmpty() ? "" : "-" + listener;
