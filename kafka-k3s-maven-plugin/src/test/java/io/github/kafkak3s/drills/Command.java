@@ -63,7 +63,7 @@ final class Command implements AutoCloseable {
   Result finish() {
     try {
       if (!process.waitFor(Wait.TIMEOUT.toSeconds(), TimeUnit.SECONDS)) {
-        throw new AssertionError(line + " does not end:\n" + output() + read(errors));
+        throw new AssertionError(line + " did not exit:\n" + output() + read(errors));
       }
       return new Result(line, process.exitValue(), output(), read(errors));
     } catch (InterruptedException e) {

@@ -27,14 +27,15 @@ import org.junit.jupiter.api.function.Executable;
 import tools.jackson.databind.JsonNode;
 
 /**
- * The Kafka cluster {@code kafka} of a class of drills, in a namespace that is removed after the
- * last of them. {@link #play} runs a drill and judges it; the other methods are what a user does.
+ * A JUnit extension that manages the Kafka cluster {@code kafka} for one end-to-end test class, in
+ * a namespace that is deleted afterwards. {@link #play} runs and verifies a scenario; the other
+ * methods perform user actions.
  */
 final class Drill implements BeforeAllCallback, AfterAllCallback {
-  /** The release of the clients, and of clusters that need no other. */
+  /** The Kafka version of the clients, and the default version of the clusters. */
   static final String KAFKA = "4.3.1";
 
-  /** The fields of a node pool that make its pods small and cheap to start. */
+  /** Node pool fields that make pods small and quick to start. */
   static final String SMALL = "storage: {size: 1Gi}, heap: 256m,"
       + " resources: {requests: {cpu: 100m, memory: 768Mi}, limits: {memory: 768Mi}},"
       + " jvmOptions: [\"-XX:TieredStopAtLevel=1\"]";
@@ -61,13 +62,13 @@ final class Drill implements BeforeAllCallback, AfterAllCallback {
     this.namespaceName = namespaceName;
   }
 
-  /** Returns a cluster in a namespace of a new name: {@code drill-secured-3f2a}. */
+  /** Returns a cluster in a new, randomly named namespace such as {@code drill-secured-3f2a}. */
   static Drill named(String name) {
     return new Drill(System.getProperty("kafka-k3s.drills.prefix", "drill") + "-" + name + "-"
         + UUID.randomUUID().toString().substring(0, 4));
   }
 
-  /** Returns a cluster in the namespace that committed manifests name. */
+  /** Returns a cluster in a fixed namespace, for tests that apply committed manifests. */
   static Drill inNamespace(String namespace) {
     return new Drill(namespace);
   }
@@ -77,10 +78,11 @@ final class Drill implements BeforeAllCallback, AfterAllCallback {
     String kubeconfig = System.getenv().getOrDefault("KUBECONFIG", "");
     assertTrue(
         !kubeconfig.isBlank(),
-        "KUBECONFIG is not set. Drills never use ~/.kube/config: name a cluster for tests");
+        "KUBECONFIG is not set. End-to-end tests never use ~/.kube/config: set it to a test cluster");
     Path directory = DIRECTORY.resolve(namespaceName);
     CaseFiles.replace(directory, Map.of("kafka.yaml", ""));
-    // The first file wins: "kubectl config use-context" in another shell does not move the drill.
+    // Pin the context in the first kubeconfig file, so that "kubectl config use-context" in another
+    // shell cannot redirect the test.
     Project unpinned = new Project(directory, absolute(kubeconfig));
     String current = unpinned.sh("kubectl config current-context").orFail().strip();
     unpinned.write("context", "apiVersion: v1\nkind: Config\ncurrent-context: '" + current + "'\n");
@@ -92,7 +94,7 @@ final class Drill implements BeforeAllCallback, AfterAllCallback {
     System.out.println("Namespace " + namespaceName + " in context " + current);
   }
 
-  /** Programs run in the project's directory. */
+  /** Makes kubeconfig paths absolute, because commands run in the project directory. */
   private static String absolute(String paths) {
     return String.join(
         File.pathSeparator,
@@ -115,7 +117,7 @@ final class Drill implements BeforeAllCallback, AfterAllCallback {
     }
   }
 
-  /** Returns false if they are to be kept for a look at them. */
+  /** Deletes the namespaces. Returns false if they are kept for debugging instead. */
   private boolean deleteNamespaces() {
     if (Boolean.getBoolean("kafka-k3s.drills.keep")) {
       return false;
@@ -125,11 +127,11 @@ final class Drill implements BeforeAllCallback, AfterAllCallback {
   }
 
   /**
-   * Plays a drill, waits until all pods are rolled out and ready, lets the clients count, and adds
-   * a row to the table. Fails on a lost record, a state that is not reached, and restarts other
-   * than the promised ones. After a failure the other drills of the class are skipped.
+   * Runs a scenario, waits for the rollout, collects the clients' counts, and adds a row to the
+   * result table. Fails if a record is lost, a wait times out, or the restarts differ from the
+   * expected restarts. After a failure, the remaining tests in the class are skipped.
    *
-   * @return what all clients have counted during this drill
+   * @return the combined count of all clients for this scenario
    */
   Count play(String name, Restarts promised, Executable actions) {
     skipAfterFailure();
@@ -164,9 +166,12 @@ final class Drill implements BeforeAllCallback, AfterAllCallback {
     }
   }
 
-  /** For a test that needs the cluster before it calls {@link #play}, or without that. */
+  /**
+   * Skips the test if an earlier scenario failed. Call this before using the cluster outside {@link
+   * #play}.
+   */
   void skipAfterFailure() {
-    assumeFalse(hasFailed, "an earlier drill on this cluster has failed");
+    assumeFalse(hasFailed, "an earlier test on this cluster has failed");
   }
 
   Project project() {
@@ -177,7 +182,7 @@ final class Drill implements BeforeAllCallback, AfterAllCallback {
     return namespaces.get(0);
   }
 
-  /** Creates a further namespace, whose name ends with this suffix. */
+  /** Creates an additional namespace with the given suffix. */
   Namespace createNamespace(String suffix) {
     Namespace other = Namespace.reserve(project, namespaceName + "-" + suffix);
     namespaces.add(other);
@@ -185,7 +190,7 @@ final class Drill implements BeforeAllCallback, AfterAllCallback {
     return other;
   }
 
-  /** Writes kafka.yaml with these fields of {@code spec}, and the topic of the clients. */
+  /** Writes kafka.yaml with the given {@code spec} fields and the test clients' topic. */
   void writeKafkaYaml(String spec) {
     project.write("kafka.yaml", """
         apiVersion: kafka-k3s/v1
@@ -197,25 +202,28 @@ final class Drill implements BeforeAllCallback, AfterAllCallback {
         """.formatted(namespaceName, spec.indent(2), ClientProgram.TOPIC));
   }
 
-  /** Generates the manifests and applies them, without waiting. Returns the log of generate. */
+  /**
+   * Generates and applies the manifests without waiting for the rollout. Returns the {@code
+   * generate} log.
+   */
   String deploy(String... options) {
     String log = project.mvn("generate", options);
     apply();
     return log;
   }
 
-  /** Applies the manifests as they are. */
+  /** Applies the current manifests without regenerating them. */
   void apply() {
     project.sh("kubectl apply -k deploy/kafka").orFail();
   }
 
-  /** Runs the goal {@code secrets} and applies all that it has written. */
+  /** Runs the {@code secrets} goal and applies the resulting Secrets. */
   void applySecrets() {
     project.mvn("secrets");
     project.sh("kubectl apply -f target/kafka-k3s/secrets/kafka").orFail();
   }
 
-  /** Starts a client with the Secret of a user that reads and writes the topic {@code drill}. */
+  /** Starts a client with the Secret of a user that may read and write the topic {@code drill}. */
   Client startClient(Namespace namespace, String secret) {
     startedClients++;
     Client client = Client.start(project, namespace, "client-" + startedClients, secret);
@@ -223,7 +231,7 @@ final class Drill implements BeforeAllCallback, AfterAllCallback {
     return client;
   }
 
-  /** Starts a client of the default listener without TLS. */
+  /** Starts a client for the default plaintext listener. */
   Client startPlaintextClient() {
     String secret = "plaintext-" + startedClients;
     namespace()
@@ -236,24 +244,26 @@ final class Drill implements BeforeAllCallback, AfterAllCallback {
     return startClient(namespace(), secret);
   }
 
-  /** Lets a client count a last time, for the row of the present drill, and deletes it. */
+  /** Takes a client's final count for the current scenario, then deletes the client. */
   void stopClient(Client client) {
     ofStoppedClients = ofStoppedClients.plus(client.count());
     clients.remove(client);
     client.delete();
   }
 
-  /** Takes the disks of pods at the same time, by the commands of docs/replace-a-disk.md. */
+  /** Deletes the disks of several pods at once, using the commands from docs/replace-a-disk.md. */
   void loseDisks(String... pods) {
     deleteClaims(pods);
     deletePods(pods);
   }
 
-  /** Takes the disk of a pod as a failure does: Kafka hands over neither partitions nor quorum. */
+  /**
+   * Crashes Kafka and deletes its disk, so that no partition or quorum leadership is handed over.
+   */
   void crashAndLoseDisk(String pod) {
     deleteClaims(pod);
-    // Inside its container, process 1 gets only the signals that it handles: not KILL. The end of
-    // the container may take the shell with it, so the exit status says nothing.
+    // Inside its container, PID 1 only receives signals that it handles, so KILL does not work.
+    // Ignore the exit status, because the shell may die with the container.
     namespace().tryKubectl("exec", pod, "-c", "kafka", "--", "sh", "-c", "kill -SEGV 1");
     deletePods(pod);
   }
@@ -272,7 +282,7 @@ final class Drill implements BeforeAllCallback, AfterAllCallback {
     namespace().kubectl(arguments.split(" ", -1));
   }
 
-  /** Returns the node id of the active controller, as the controller in this pod knows it. */
+  /** Returns the node id of the active controller, according to the controller in the given pod. */
   int activeController(String pod) {
     skipAfterFailure();
     StringBuilder id = new StringBuilder();
@@ -285,15 +295,15 @@ final class Drill implements BeforeAllCallback, AfterAllCallback {
   }
 
   /**
-   * Waits until each StatefulSet and Deployment has all of its pods, up to date and ready. The
-   * limit starts again with each state that was not seen before, so it is for one pod, not for all.
+   * Waits until all pods of every StatefulSet and Deployment are up to date and ready. The timeout
+   * restarts on each new state, so it applies per pod rather than to the whole rollout.
    */
   void awaitRollout() {
     Set<List<String>> seen = new HashSet<>();
     while (!seen.contains(List.<String>of())) {
       Wait.until("all pods are up to date and ready", () -> {
         List<String> pending = pending();
-        assertTrue(seen.add(pending), () -> "not so: " + pending);
+        assertTrue(seen.add(pending), () -> "still pending: " + pending);
         return true;
       });
     }
@@ -311,7 +321,7 @@ final class Drill implements BeforeAllCallback, AfterAllCallback {
         .toList();
   }
 
-  /** Waits until the goal {@code status} finds no error, and returns its log. */
+  /** Waits until the {@code status} goal reports no error, and returns its log. */
   String awaitStatus() {
     awaitRollout();
     StringBuilder log = new StringBuilder();

@@ -20,7 +20,7 @@ import org.junit.jupiter.api.Order;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
-/** A cluster that began with one node, and so has a dynamic quorum. */
+/** End-to-end tests of a cluster that starts with one node and therefore has a dynamic quorum. */
 @OnCluster
 class GrowthDrill {
   @RegisterExtension
@@ -97,7 +97,10 @@ class GrowthDrill {
     });
   }
 
-  /** The page leaves no choice: the last leader must not be permitted, so kafka-0 is. */
+  /**
+   * The runbook forbids permitting the last leader to format its disk, so the test must permit
+   * kafka-0.
+   */
   @Test
   @Order(40)
   void lostDisksOfTheFirstNodeAndOfTheLeader() {
@@ -132,13 +135,13 @@ class GrowthDrill {
         });
   }
 
-  /** Runs commands of a page in the namespace of the drill. */
+  /** Runs a runbook command block in the test's namespace. */
   private static String run(String block) {
     String own = block.replace("-n kafka ", "-n " + drill.namespace().name() + " ");
     return drill.project().sh("set -e\n" + own).orFail();
   }
 
-  /** Returns the first of three ports in a row, below those that connections get by chance. */
+  /** Returns the first of three consecutive free ports, below the ephemeral port range. */
   private static int freePort() {
     return IntStream.iterate(19_092, port -> port + 3)
         .filter(port -> IntStream.range(port, port + 3).allMatch(GrowthDrill::isFree))

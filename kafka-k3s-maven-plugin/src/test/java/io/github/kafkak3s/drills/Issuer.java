@@ -11,7 +11,10 @@ import java.util.List;
 import java.util.Optional;
 import javax.security.auth.x500.X500Principal;
 
-/** Writes the Secret {@code kafka-tls} as an issuer with certificates of minutes does. */
+/**
+ * Simulates a certificate issuer that writes short-lived certificates to the Secret {@code
+ * kafka-tls}.
+ */
 final class Issuer {
   static final Duration LIFETIME = Duration.ofMinutes(Long.getLong("kafka-k3s.drills.lifetime", 3));
 
@@ -20,13 +23,13 @@ final class Issuer {
   private final List<String> serialNumbers = new ArrayList<>();
   private Instant renewal;
 
-  /** Makes one for the host names of a certificate. */
+  /** Creates an issuer that uses the same host names as the given certificate. */
   Issuer(Drill drill, X509Certificate like) throws GeneralSecurityException {
     this.drill = drill;
     like.getSubjectAlternativeNames().forEach(name -> names.add(name.get(1).toString()));
   }
 
-  /** Starts a client with some options, which trusts the authorities of a PEM text. */
+  /** Starts a client with the given settings that trusts the CAs in a PEM text. */
   static void startClient(Drill drill, String options, String trusted) {
     String trust =
         "\nssl.truststore.type=PEM\nssl.truststore.certificates=" + trusted.replace("\n", "\\n");
@@ -37,7 +40,7 @@ final class Issuer {
     drill.startClient(drill.namespace(), "tls-client");
   }
 
-  /** Puts a new certificate into the Secret, with these authorities in {@code ca.crt}. */
+  /** Writes a new certificate to the Secret, with the given CAs in {@code ca.crt}. */
   synchronized X509Certificate issue(Authority authority, Duration lifetime, String trusted)
       throws GeneralSecurityException {
     Identity current =
@@ -50,13 +53,16 @@ final class Issuer {
     return current.chain().get(0);
   }
 
-  /** Puts the key of any identity beside the certificate. */
+  /**
+   * Replaces the key in the Secret with the given identity's key, leaving the certificate
+   * unchanged.
+   */
   synchronized void replaceKey(Identity identity) throws GeneralSecurityException {
     drill.project().write("tls/tls.key", identity.keyPem(Optional.empty()));
     applySecret(drill, "kafka-tls", "tls");
   }
 
-  /** Creates or replaces a Secret with the files of a directory of the project. */
+  /** Creates or replaces a Secret from the files in a project directory. */
   static void applySecret(Drill drill, String name, String directory) {
     String kubectl = "kubectl -n " + drill.namespace().name();
     drill
@@ -65,7 +71,8 @@ final class Issuer {
             + " --from-file=" + directory + " --dry-run=client -o yaml | " + kubectl
             + " apply --server-side --force-conflicts -f -")
         .orFail();
-    // The kubelet then refreshes the volume at once, not within a minute or two.
+    // Annotating the pods makes the kubelet refresh the volume immediately, not after a minute or
+    // two.
     drill
         .namespace()
         .tryKubectl("annotate", "pods", "--all", "--overwrite", "drill=" + System.nanoTime());
@@ -75,7 +82,7 @@ final class Issuer {
     return Instant.now().isAfter(renewal);
   }
 
-  /** Returns the serial numbers so far, as Kafka logs them. */
+  /** Returns the serial numbers issued so far, in the format that Kafka logs. */
   synchronized List<String> serialNumbers() {
     return List.copyOf(serialNumbers);
   }

@@ -9,7 +9,10 @@ import org.junit.jupiter.api.Order;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
-/** A released bundle gets the defaults with which pods keep their files, and then TLS. */
+/**
+ * End-to-end tests that upgrade a released bundle to the defaults under which pods keep their
+ * configuration files, and then enable TLS.
+ */
 @OnCluster
 class KeptFilesDrill {
   @RegisterExtension
@@ -53,7 +56,7 @@ class KeptFilesDrill {
       drill.project().mvn("generate");
       drill.applySecrets();
       drill.apply();
-      // The update pauses after its first pod.
+      // Pause the rolling update after its first pod.
       String partition = "{\"spec\":{\"updateStrategy\":{\"rollingUpdate\":{\"partition\":2}}}}";
       drill.namespace().kubectl("patch", "statefulset", "kafka", "-p", partition);
       drill.namespace().kubectl("annotate", "pod", "kafka-0", "drill=refresh-volumes");
@@ -95,7 +98,7 @@ class KeptFilesDrill {
         .contains("-Dpatched=true");
   }
 
-  /** Returns the Secret that a pod mounts, its restarts, and whether it is ready. */
+  /** Returns a pod's mounted Secret, restart count and readiness. */
   private static String state(String pod) {
     String container = ".status.containerStatuses[0]";
     return field(

@@ -13,7 +13,10 @@ import org.junit.jupiter.api.Order;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
-/** An external listener whose certificate is of another authority, such as Let's Encrypt. */
+/**
+ * End-to-end tests of an external listener with a certificate from a separate CA, such as Let's
+ * Encrypt.
+ */
 @OnCluster
 class ListenerCertificateDrill {
   private static final String HOST = "kafka.example.org";
@@ -63,7 +66,9 @@ class ListenerCertificateDrill {
     });
   }
 
-  /** Writes the Secret as a public issuer does, without {@code ca.crt}; returns the certificate. */
+  /**
+   * Writes the Secret without {@code ca.crt}, as a public issuer does, and returns the certificate.
+   */
   private static String issue() throws GeneralSecurityException {
     Identity identity = Authority.lasting("public")
         .issue(new X500Principal("CN=" + HOST), List.of(HOST), List.of());
@@ -73,7 +78,7 @@ class ListenerCertificateDrill {
     return firstCertificate(identity.chainPem());
   }
 
-  /** Returns the certificate that a new connection to a port gets. */
+  /** Returns the certificate that the broker presents to a new connection on a port. */
   private static String served(int port) {
     String command = "keytool -J-Xmx32m -printcert -rfc -sslserver localhost:" + port;
     return firstCertificate(drill.namespace().exec("kafka-0", "kafka", command));

@@ -5,7 +5,7 @@ import java.util.List;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.json.JsonMapper;
 
-/** A namespace that belongs to one class of drills, and kubectl in it. */
+/** Runs kubectl in a namespace owned by one end-to-end test class. */
 final class Namespace {
   private static final JsonMapper JSON = new JsonMapper();
 
@@ -19,12 +19,15 @@ final class Namespace {
     this.name = name;
   }
 
-  /** Takes a name that is free: a namespace that was there before is never changed or removed. */
+  /**
+   * Reserves a namespace name. Fails if the namespace exists, so that tests never change or delete
+   * it.
+   */
   static Namespace reserve(Project project, String name) {
     Namespace namespace = new Namespace(project, name);
     if (namespace.exists()) {
-      throw new AssertionError("Namespace " + name + " exists. If a drill that was killed has left"
-          + " it, remove it as src/drills.md says");
+      throw new AssertionError("Namespace " + name + " exists. If an aborted test left"
+          + " it behind, remove it as described in src/drills.md");
     }
     return namespace;
   }
@@ -50,14 +53,14 @@ final class Namespace {
     return kubectl("exec", pod, "-c", container, "--", "sh", "-c", line);
   }
 
-  /** Returns the objects of some kinds: {@code pods,statefulsets}. */
+  /** Returns the objects of the given kinds, for example {@code pods,statefulsets}. */
   List<JsonNode> list(String kinds) {
     List<JsonNode> objects = new ArrayList<>();
     JSON.readTree(kubectl("get", kinds, "-o", "json")).path("items").forEach(objects::add);
     return objects;
   }
 
-  /** Returns the pods, the latest events and the end of each log. */
+  /** Returns diagnostics: the pods, the latest events and the tail of each log. */
   String describe() {
     StringBuilder text = new StringBuilder();
     append(text, 100, "get", "pods,statefulsets,deployments,pvc,nodes", "-o", "wide");
@@ -86,19 +89,23 @@ final class Namespace {
     }
   }
 
-  /** Begins to remove the namespace with its volumes, and the admission policy that guards it. */
+  /** Starts deleting the namespace, its volumes, and the admission policy that protects it. */
   void delete() {
     Wait.until("the API server accepts the deletion of namespace " + name, () -> {
       removeFinalizersOfPolicy();
       kubectl("delete", POLICY, policy(), "--ignore-not-found", "--wait=false");
       kubectl("delete", "namespace", name, "--ignore-not-found", "--wait=false");
-      // Without a quorum, brokers would try a controlled shutdown for all of their grace period.
+      // Without a quorum, brokers would spend their whole grace period attempting a controlled
+      // shutdown.
       kubectl("delete", "pods", "--all", "--grace-period=1", "--wait=false");
       return true;
     });
   }
 
-  /** Lets the admission policy go, as docs/protection.md says. Fails where there is none. */
+  /**
+   * Removes the admission policy's finalizers, as described in docs/protection.md. The result is a
+   * failure if there is no policy.
+   */
   Command.Result removeFinalizersOfPolicy() {
     return tryKubectl(
         "patch", POLICY, policy(), "--type=merge", "-p", "{\"metadata\":{\"finalizers\":null}}");

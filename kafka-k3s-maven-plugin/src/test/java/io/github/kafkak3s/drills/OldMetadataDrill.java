@@ -4,7 +4,10 @@ import org.junit.jupiter.api.Order;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
-/** Controllers that do not answer Kafka's admin client, as below metadata version 3.7. */
+/**
+ * End-to-end tests with a metadata version below 3.7, where controllers do not answer admin client
+ * requests.
+ */
 @OnCluster
 class OldMetadataDrill {
   @RegisterExtension

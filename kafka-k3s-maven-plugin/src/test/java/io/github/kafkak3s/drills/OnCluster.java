@@ -10,8 +10,8 @@ import org.junit.jupiter.api.TestMethodOrder;
 import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
 
 /**
- * Marks a class of drills. The tag keeps it out of other builds. The property keeps it from an IDE
- * that runs all tests, where KUBECONFIG may name a cluster in production.
+ * Marks an end-to-end test class. The tag excludes it from normal builds. The required system
+ * property stops an IDE from running it while KUBECONFIG may point to a production cluster.
  */
 @Target(ElementType.TYPE)
 @Retention(RetentionPolicy.RUNTIME)

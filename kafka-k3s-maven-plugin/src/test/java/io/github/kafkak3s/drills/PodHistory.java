@@ -5,14 +5,14 @@ import java.util.List;
 import java.util.Map;
 import tools.jackson.databind.JsonNode;
 
-/** Counts the restarts of Kafka's pods from one look at them to the next. */
+/** Counts the restarts of Kafka pods by comparing successive snapshots. */
 final class PodHistory {
   private record Instance(String uid, int restartCount) {}
 
   private final Map<String, Instance> last = new HashMap<>();
   private final Map<String, Integer> restarts = new HashMap<>();
 
-  /** Notes the pods of brokers and controllers among these objects. */
+  /** Records the state of the broker and controller pods among the given objects. */
   void observe(List<JsonNode> objects) {
     for (JsonNode pod : objects) {
       if (pod.path("kind").asString().equals("Pod")
@@ -31,7 +31,7 @@ final class PodHistory {
     }
   }
 
-  /** Returns the restarts of each pod since the last call. */
+  /** Returns each pod's restart count since the last call. */
   Map<String, Integer> takeRestarts() {
     Map<String, Integer> taken = Map.copyOf(restarts);
     restarts.clear();

@@ -13,7 +13,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 
-/** A user's directory with a kafka.yaml, in which Maven and kubectl are called. */
+/** A simulated user project with a kafka.yaml, in which tests run Maven and kubectl. */
 final class Project {
   private static final String PLUGIN = "io.github.kafkak3s:kafka-k3s-maven-plugin:"
       + System.getProperty("kafka-k3s.drills.version", "0.1.0-SNAPSHOT");
@@ -21,7 +21,11 @@ final class Project {
   private final Path directory;
   private final String kubeconfig;
 
-  /** @param kubeconfig the value of KUBECONFIG for all programs */
+  /**
+   * Creates a project in a directory.
+   *
+   * @param kubeconfig the value of KUBECONFIG for all commands
+   */
   Project(Path directory, String kubeconfig) {
     this.directory = directory;
     this.kubeconfig = kubeconfig;
@@ -48,12 +52,15 @@ final class Project {
     }
   }
 
-  /** Copies a case of {@code src/test/resources/released} here: kafka.yaml and its manifests. */
+  /**
+   * Copies the kafka.yaml and manifests of a case in {@code src/test/resources/released} into the
+   * project.
+   */
   void copyReleased(String name) throws IOException {
     CaseFiles.texts(CaseFiles.group("released").resolve(name)).forEach(this::write);
   }
 
-  /** Replaces a text of kafka.yaml. */
+  /** Replaces text in kafka.yaml. */
   void edit(String text, String replacement) {
     String before = read("kafka.yaml");
     assertTrue(before.contains(text), () -> "kafka.yaml has no " + text + ":\n" + before);
@@ -65,12 +72,12 @@ final class Project {
     edit("\nspec:\n", "\nspec:\n" + fields.indent(2));
   }
 
-  /** Runs a goal of the plugin that was just built, and returns its log. */
+  /** Runs a goal of the freshly built plugin and returns its log. */
   String mvn(String goal, String... options) {
     return startMvn(goal, options).finish().orFail();
   }
 
-  /** Starts a goal that may fail, or that runs until it is closed. */
+  /** Starts a goal without waiting, for goals that may fail or that run until stopped. */
   Command startMvn(String goal, String... options) {
     String home = System.getProperty("maven.home", "");
     String mvn = File.separatorChar == '/' ? "mvn" : "mvn.cmd";
@@ -85,7 +92,7 @@ final class Project {
     return start(words);
   }
 
-  /** Runs a command line, as a page or a goal prints it. */
+  /** Runs a shell command line, such as a command from the docs or from a goal's output. */
   Command.Result sh(String line) {
     return start(List.of("sh", "-c", line)).finish();
   }
@@ -96,7 +103,7 @@ final class Project {
     environment.put("KUBECONFIG", kubeconfig);
     environment.merge(
         "MAVEN_OPTS", "-XX:TieredStopAtLevel=1", (options, more) -> options + " " + more);
-    // The repository and the build server around this directory are the plugin's, not the user's.
+    // Hide the plugin's own Git repository and CI environment from the simulated project.
     environment.put("GIT_CEILING_DIRECTORIES", directory.getParent().toString());
     environment.put("CI", "false");
     return new Command(program);

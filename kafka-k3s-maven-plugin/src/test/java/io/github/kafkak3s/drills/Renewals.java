@@ -18,7 +18,10 @@ import java.util.TimerTask;
 import java.util.function.IntFunction;
 import java.util.function.Predicate;
 
-/** What happens to the certificate of a cluster, whatever its pools are. No pod restarts for it. */
+/**
+ * Certificate renewal and CA rotation scenarios for any node pool layout. Certificate changes must
+ * not restart pods.
+ */
 final class Renewals {
   private static final String REFUSED = "tls.key is not the key of tls.crt";
 
@@ -34,7 +37,10 @@ final class Renewals {
     this.drill = drill;
   }
 
-  /** Plays all of it on a new cluster; a function names the pod of a controller by its id. */
+  /**
+   * Runs all scenarios on a new cluster. {@code controller} maps a controller's node id to its pod
+   * name.
+   */
   void play(String what, String pools, IntFunction<String> controller) {
     try {
       drill.play(what + ": first apply with a certificate of minutes", Restarts.none(), () -> {
@@ -84,7 +90,7 @@ final class Renewals {
     drill.apply();
     Issuer.startClient(drill, secret("kafka-user-shop", "client\\.properties"), both());
     drill.awaitRollout();
-    // No pod has started with a later one.
+    // Issue another certificate now, so that it is at least as new as any that a pod started with.
     first = change(authority, trusted);
   }
 
@@ -145,7 +151,7 @@ final class Renewals {
     assertFalse(healed.contains("KK5020"), healed);
   }
 
-  /** Waits until each node uses the certificate that is in the Secret now, or a later one. */
+  /** Waits until every Kafka node uses the Secret's current certificate or a newer certificate. */
   private void awaitUse() {
     int earlier = issuer.serialNumbers().size() - 1;
     awaitLog(log -> issuer.serialNumbers().stream()

@@ -6,8 +6,8 @@ import java.util.SortedSet;
 import java.util.TreeSet;
 
 /**
- * The restarts that a drill promises. A restart is a new pod in place of an old one, or a container
- * that the kubelet starts again.
+ * The restarts that an end-to-end scenario expects. Both a replaced pod and a restarted container
+ * count as a restart.
  *
  * @param once the pods that restart exactly once
  * @param any the pods that may restart any number of times
@@ -21,7 +21,7 @@ record Restarts(Set<String> once, Set<String> any) {
     return new Restarts(Set.of(pods), Set.of());
   }
 
-  /** Returns one restart of each pod of a pool of three. */
+  /** Expects one restart of each pod in a three-pod pool. */
   static Restarts rolling() {
     return of("kafka-0", "kafka-1", "kafka-2");
   }
@@ -30,7 +30,7 @@ record Restarts(Set<String> once, Set<String> any) {
     return new Restarts(once, Set.of(pods));
   }
 
-  /** Returns the pods that restarted more or less often than promised, each with both numbers. */
+  /** Describes each pod whose restart count differs from the expected count. */
   SortedSet<String> violations(Map<String, Integer> restarts) {
     SortedSet<String> pods = new TreeSet<>(restarts.keySet());
     pods.addAll(once);

@@ -8,7 +8,7 @@ import java.util.Set;
 import org.junit.jupiter.api.Test;
 import tools.jackson.databind.json.JsonMapper;
 
-/** A drill notices the restarts that it has not promised. Needs no cluster. */
+/** Tests that the end-to-end harness detects unexpected restarts. Does not need a cluster. */
 class RestartsTest {
   private final PodHistory history = new PodHistory();
 

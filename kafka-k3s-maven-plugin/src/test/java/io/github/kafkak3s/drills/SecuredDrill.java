@@ -8,7 +8,10 @@ import org.junit.jupiter.api.Order;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
-/** Three nodes with TLS, users and the admission policy, as in production. */
+/**
+ * End-to-end tests of a production-like cluster: three nodes with TLS, users and the admission
+ * policy.
+ */
 @OnCluster
 class SecuredDrill {
   @RegisterExtension
@@ -65,7 +68,7 @@ class SecuredDrill {
     drill.play("lost disk of a broker", Restarts.of(pod), () -> drill.loseDisks(pod));
   }
 
-  /** The next leader needs the vote of the controller that lost its disk before. */
+  /** The next leader needs the vote of the controller that lost its disk in the previous test. */
   @Test
   @Order(50)
   void lostDiskOfTheActiveController() {
@@ -100,7 +103,7 @@ class SecuredDrill {
     });
   }
 
-  /** Returns the identity of each claim, and since when it is being deleted. */
+  /** Returns the UID and deletion timestamp of each PVC. */
   private static String claims() {
     return drill
         .namespace()

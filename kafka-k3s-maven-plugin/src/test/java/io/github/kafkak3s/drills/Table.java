@@ -13,11 +13,13 @@ import java.time.Instant;
 import java.util.List;
 import java.util.Locale;
 
-/** The results of all drills of a build, from all of its JVMs, as Markdown. */
+/** Collects the results of a build's end-to-end tests from all JVMs in a Markdown table. */
 final class Table {
   private static final String ROW = "| %-68s | %7s | %17s | %12s | %9s | %4s |";
 
-  /** It names the build, so that the table of an earlier one is replaced. */
+  /**
+   * The table header. It identifies the build, so that a table from an earlier build is replaced.
+   */
   private static final String HEAD = "Drills of "
       + System.getProperty("kafka-k3s.drills.build", Instant.now().toString()) + "\n\n"
       + ROW.formatted("drill", "seconds", "longest pause (s)", "acknowledged", "read back", "lost")
@@ -35,12 +37,12 @@ final class Table {
         count.lost());
   }
 
-  /** Returns the row of a drill that did not get as far as counting. */
+  /** Returns the row for a scenario that failed before the records were counted. */
   static String failedRow(String drill, Duration time) {
     return ROW.formatted("FAILED: " + drill, time.toSeconds(), "", "", "", "");
   }
 
-  /** Adds rows to {@code table.md}, and returns the table so far. */
+  /** Appends rows to {@code table.md} and returns the whole table. */
   static String append(Path directory, List<String> rows) throws IOException {
     Path file = directory.resolve("table.md");
     try (FileChannel lock = FileChannel.open(directory.resolve("lock"), CREATE, WRITE)) {

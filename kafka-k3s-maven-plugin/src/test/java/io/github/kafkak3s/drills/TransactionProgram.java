@@ -18,9 +18,9 @@ import org.apache.kafka.common.serialization.StringSerializer;
 import org.apache.kafka.common.utils.AppInfoParser;
 
 /**
- * Aborts one transaction and commits another, each over all brokers, and prints what a consumer
- * reads of them. A process of its own: tests have the clients of Kafka 3.9, whose transactions work
- * in another way than those from 4.0 on.
+ * Aborts one transaction and commits another, each spanning all brokers, and prints the records
+ * that a consumer reads. Runs as a separate process because the test classpath has the Kafka 3.9
+ * clients, and the transaction protocol changed in 4.0.
  */
 public final class TransactionProgram {
   private static final String TOPIC = "transactions";
@@ -28,7 +28,7 @@ public final class TransactionProgram {
 
   private TransactionProgram() {}
 
-  /** Takes the path of a client.properties. */
+  /** Runs the transactions. The only argument is the path of a client.properties file. */
   public static void main(String[] arguments) throws Exception {
     Properties options = new Properties();
     try (Reader file = Files.newBufferedReader(Path.of(arguments[0]))) {

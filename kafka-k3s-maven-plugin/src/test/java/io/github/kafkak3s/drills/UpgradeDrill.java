@@ -6,7 +6,10 @@ import org.junit.jupiter.api.Order;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
-/** A cluster with TLS and users that an earlier plugin has generated, for an earlier Kafka. */
+/**
+ * End-to-end tests that upgrade a cluster with TLS and users from an earlier plugin version and an
+ * earlier Kafka version.
+ */
 @OnCluster
 class UpgradeDrill {
   @RegisterExtension
@@ -33,7 +36,7 @@ class UpgradeDrill {
     });
   }
 
-  /** All pods restart, so they also get the newest defaults. */
+  /** The upgrade restarts all pods, so they also get the newest defaults. */
   @Test
   @Order(30)
   void kafkaIsUpgraded() {

@@ -4,17 +4,19 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.function.BooleanSupplier;
 
-/** Waits for a state. No drill depends on how soon it comes. */
+/** Polls until a condition holds, so that end-to-end tests do not depend on timing. */
 final class Wait {
-  /** The limit of each wait. It is generous: a busy machine must not fail a drill. */
+  /** The timeout for each wait. It is long so that a busy machine does not fail a test. */
   static final Duration TIMEOUT = Duration.ofMinutes(Long.getLong("kafka-k3s.drills.timeout", 15));
 
-  /** Each look starts kubectl, which takes processor time from the brokers. */
+  /** The polling interval. Each poll starts kubectl, which takes CPU time from the brokers. */
   private static final Duration INTERVAL = Duration.ofSeconds(2);
 
   private Wait() {}
 
-  /** Waits until a condition holds. An assertion or a command that fails in it means "not yet". */
+  /**
+   * Waits until a condition holds. A failed assertion or command inside the condition is retried.
+   */
   static void until(String state, BooleanSupplier condition) {
     Instant deadline = Instant.now().plus(TIMEOUT);
     while (true) {

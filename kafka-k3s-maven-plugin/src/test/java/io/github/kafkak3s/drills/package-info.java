@@ -1,6 +1,6 @@
 /**
- * Drills on a real Kubernetes cluster: {@code mvn -Pcluster verify}, see {@code src/drills.md}. A
- * class {@code *Drill} is one Kafka cluster, its methods are the drills that are played on it, in
+ * End-to-end tests on a real Kubernetes cluster. Run them with {@code mvn -Pcluster verify}; see
+ * {@code src/drills.md}. Each test class uses one Kafka cluster and runs its methods on it in
  * order.
  */
 package io.github.kafkak3s.drills;

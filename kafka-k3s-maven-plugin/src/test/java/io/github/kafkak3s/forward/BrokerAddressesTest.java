@@ -17,7 +17,7 @@ import org.apache.kafka.common.protocol.ApiMessage;
 import org.apache.kafka.common.requests.RequestUtils;
 import org.junit.jupiter.api.Test;
 
-/** What clients on this machine get in place of the responses of brokers. */
+/** Tests how the proxy rewrites broker responses for local clients. */
 class BrokerAddressesTest {
   private static ByteBuffer bytes(ApiMessage body) {
     short version = body.highestSupportedVersion();
@@ -74,7 +74,9 @@ class BrokerAddressesTest {
         assertBecomes(each.apply("127.0.0.1", 9093), each.apply("kafka-1.kafka.kafka.svc", 9092)));
   }
 
-  /** With an older Produce, no partition becomes part of a transaction. */
+  /**
+   * Produce must keep its version, because older versions do not add partitions to transactions.
+   */
   @Test
   void onlyFetchGetsAnOlderVersion() {
     assertBecomes(versions(15), versions(18));

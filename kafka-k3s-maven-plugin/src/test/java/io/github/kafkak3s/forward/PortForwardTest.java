@@ -13,10 +13,13 @@ import org.junit.jupiter.api.condition.DisabledOnOs;
 import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Which words of {@code kubectl port-forward} make it start again. */
-@DisabledOnOs(value = OS.WINDOWS, disabledReason = "a shell script stands for kubectl")
+/** Tests which {@code kubectl port-forward} messages trigger a restart. */
+@DisabledOnOs(value = OS.WINDOWS, disabledReason = "the fake kubectl is a shell script")
 class PortForwardTest {
-  /** Its port tells the second call from the first, and how far the first one was read. */
+  /**
+   * A fake kubectl. The port it prints shows whether it was restarted (3) or its output was read to
+   * the end (2).
+   */
   private static final String KUBECTL = """
       cd "$0"
       if [ -f called ]; then echo 'Forwarding from 127.0.0.1:3 -> 9092'; exec sleep 120; fi

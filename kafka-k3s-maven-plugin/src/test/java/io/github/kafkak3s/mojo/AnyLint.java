@@ -60,9 +60,9 @@ import org.xml.sax.SAXException;
 import tools.jackson.databind.ObjectMapper;
 
 /**
- * The whole lint of inputs that choices make of the project's own cases: reading, observing, every
- * rule, every report. Whatever the input, each finding has a text and a place that exists, and each
- * report is well-formed.
+ * Runs the full lint pipeline (parsing, model, all rules and all reports) on mutated test cases.
+ * Checks that every finding has a message and a valid source location, and that every report is
+ * well-formed.
  */
 final class AnyLint {
   private static final LocalDate TODAY = LocalDate.of(2026, 11, 24);
@@ -87,7 +87,7 @@ final class AnyLint {
     kafkaYaml = new TextMutator(kafkaFiles, OddValues.WORDS);
   }
 
-  /** Lints manifests that bytes make; each report has its turn. */
+  /** Lints the manifests generated from a fuzz input. The input also selects the report format. */
   void manifests(byte[] bytes) throws IOException {
     ManifestInput input = inputs.of(bytes);
     try (FileSystem memory = Jimfs.newFileSystem(Configuration.unix())) {
@@ -107,7 +107,7 @@ final class AnyLint {
     }
   }
 
-  /** Writes the files that bytes make. */
+  /** Writes the files generated from a fuzz input. */
   void write(byte[] bytes, Path directory) throws IOException {
     write(inputs.of(bytes), directory);
   }
@@ -124,7 +124,7 @@ final class AnyLint {
     return judge(run, directory, input.intent(), input.settings());
   }
 
-  /** Judges every bundle at or below a directory, and returns the texts of its files. */
+  /** Lints every bundle in a directory tree and returns the file contents. */
   private SortedMap<String, String> judge(
       LintRun run, Path directory, LintContext intent, LintSettings settings) {
     Findings unreadable = new Findings();
@@ -151,7 +151,7 @@ final class AnyLint {
     return reported(run, texts, LintSettings.DEFAULT, all);
   }
 
-  /** A kafka.yaml that choices make. */
+  /** A mutated kafka.yaml and the selected report format. */
   private record KafkaInput(String text, byte[] bytes, int output) {}
 
   private KafkaInput kafkaInput(byte[] bytes) {
@@ -162,13 +162,13 @@ final class AnyLint {
     return new KafkaInput(text, ManifestInputs.bytes(text, choices), output);
   }
 
-  /** Writes the kafka.yaml that bytes make. */
+  /** Writes the kafka.yaml generated from a fuzz input. */
   void writeKafkaFile(byte[] bytes, Path directory) throws IOException {
     Files.createDirectories(directory);
     Files.write(directory.resolve("kafka.yaml"), kafkaInput(bytes).bytes());
   }
 
-  /** Compiles a kafka.yaml with changes; where it compiles, lints what it compiles to. */
+  /** Compiles a mutated kafka.yaml and, if it compiles, lints the resulting manifests. */
   void kafkaFile(byte[] bytes) throws IOException {
     KafkaInput input = kafkaInput(bytes);
     try (FileSystem memory = Jimfs.newFileSystem(Configuration.unix())) {
@@ -214,7 +214,7 @@ final class AnyLint {
     Map<String, Integer> lines = new HashMap<>();
     texts.forEach((file, text) ->
         lines.put(file, text.equals(UNREAD) ? Integer.MAX_VALUE : text.split("\\R", -1).length));
-    // Where decisions and promises of the owner stand, whose file is not read.
+    // Rule overrides and guarantees are located in kafka.yaml, which this input does not include.
     lines.putIfAbsent("kafka.yaml", 1);
     for (Finding finding : report.findings()) {
       hasText(finding);
@@ -225,7 +225,7 @@ final class AnyLint {
     return report;
   }
 
-  /** Writes one of the reports, the console's lines or GitHub's commands. */
+  /** Writes the selected output: a report, the console lines or the GitHub annotations. */
   private void write(int output, LintReport report, SortedMap<String, String> texts) {
     if (output < FORMATS.size()) {
       wellFormed(FORMATS.get(output), FORMATS.get(output).write(report, TOOL));

@@ -15,7 +15,7 @@ import org.apache.maven.plugin.logging.SystemStreamLog;
 import org.apache.maven.project.MavenProject;
 import org.junit.jupiter.api.Test;
 
-/** The brokers that a module has between {@code start} and {@code stop}. */
+/** Tests how a module's brokers are tracked between {@code start} and {@code stop}. */
 class BuildBrokersTest {
   private final Map<Object, Object> context = new HashMap<>();
   private final BuildBrokers kept = new BuildBrokers(context, "");

@@ -26,8 +26,8 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /**
- * What {@code check} says about a commit that takes two of three nodes away, with the clone and the
- * variables of each build server. {@code check/build-servers.txt} has all, in order.
+ * Tests {@code check} on a commit that removes two of three nodes, using the clone layout and
+ * variables of each CI system. The expected output is in {@code check/build-servers.txt}.
  */
 @MojoTest
 @Basedir("src/test/resources/goals")
@@ -46,7 +46,7 @@ class CheckOnBuildServersTest {
   private static final String EVENT =
       "{\"before\": \"%s\", \"merge_group\": {\"base_sha\": \"%<s\"}, \"repository\": {\"default_branch\": \"main\"}}";
 
-  /** How actions/checkout clones, of a pull request or branch. */
+  /** Clones a pull request or branch the way actions/checkout does. */
   private static final String GITHUB = """
       git init -q .
       git remote add origin "$ORIGIN"
@@ -58,7 +58,10 @@ class CheckOnBuildServersTest {
   private static final String GITHUB_FULL =
       GITHUB.formatted("origin +refs/heads/*:refs/remotes/origin/* $COMMIT");
 
-  /** How GitLab's runner clones with a depth of 20, and with 0; Jenkins, a branch of a project. */
+  /**
+   * Clones a single branch with depth 20, as the GitLab runner does by default. Also used for
+   * Jenkins branch builds.
+   */
   private static final String ONE_BRANCH =
       GITHUB.formatted("--depth=20 origin +refs/heads/feature:refs/remotes/origin/feature");
 

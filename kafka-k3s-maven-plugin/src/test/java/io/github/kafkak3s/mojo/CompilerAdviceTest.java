@@ -22,9 +22,9 @@ import org.junit.jupiter.api.DynamicTest;
 import org.junit.jupiter.api.TestFactory;
 
 /**
- * What the compiler advises about budgets is tested by taking it: each budget that a help of
- * {@code bad-input} proposes is written into that file, and neither compiler nor lint has a new
- * error.
+ * Tests the compiler's PodDisruptionBudget advice by following it. Each budget suggested for a
+ * {@code bad-input} case is added to that case's kafka.yaml, and must not cause a new compiler or
+ * lint error.
  */
 class CompilerAdviceTest {
   private static final Pattern BUDGET = Pattern.compile("podDisruptionBudget: (\\w+)");

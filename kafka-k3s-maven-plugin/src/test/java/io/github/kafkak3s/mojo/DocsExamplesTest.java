@@ -30,14 +30,14 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/** {@code generate} accepts every example of the docs that is a kafka.yaml or a part of one. */
+/** Tests that {@code generate} accepts every full or partial kafka.yaml example in the docs. */
 class DocsExamplesTest {
   private static final Path ROOT = Path.of("..");
   private static final Pattern EXAMPLE = Pattern.compile(
       "^```yaml\n((?:apiVersion: kafka-k3s|metadata: \\{|spec:|  [a-z]).*?)^```",
       Pattern.DOTALL | Pattern.MULTILINE);
 
-  /** What a part of a kafka.yaml is merged into. */
+  /** The base file that partial examples are merged into. */
   private static final String BASE = """
       apiVersion: kafka-k3s/v1
       kind: KafkaCluster
@@ -77,7 +77,7 @@ class DocsExamplesTest {
     return tests.stream();
   }
 
-  /** A mistake in the manifest of such a program is found. */
+  /** Introduces an error into the example manifest of an ecosystem tool and expects a finding. */
   @ParameterizedTest
   @CsvSource({
     "registry, kafka-bootstrap.kafka, kafka-boot.kafka, KK1002",
@@ -100,7 +100,7 @@ class DocsExamplesTest {
         () -> report.findings().toString());
   }
 
-  /** Infos advise digests of images, which readers choose. */
+  /** Ignores infos: they suggest pinning image digests, which readers must choose themselves. */
   @Test
   void programsBesideKafkaHaveNoFinding() throws IOException {
     Map<String, String> files = PageFiles.ofCompanions();

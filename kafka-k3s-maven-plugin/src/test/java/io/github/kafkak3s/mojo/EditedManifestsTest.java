@@ -16,7 +16,9 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/** A change that was made in a generated file is sent to the line of kafka.yaml that decides it. */
+/**
+ * Tests that an edit in a generated file is traced to the kafka.yaml line that controls the value.
+ */
 class EditedManifestsTest {
   private static final String KAFKA_YAML = """
       apiVersion: kafka-k3s/v1

@@ -13,7 +13,7 @@ import java.util.function.Function;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Advice about one environment does not weaken another. */
+/** Tests that the advice for one environment does not weaken another environment. */
 class EnvironmentAdviceTest {
   private static final String BASE = """
       apiVersion: kafka-k3s/v1
@@ -63,7 +63,10 @@ class EnvironmentAdviceTest {
                 "num.partitions: 3", "replicationFactor: 3", "nodePools: {kafka: {replicas: 1}}")));
   }
 
-  /** The finding is at the brokers of dev, but the options that it names are those of all. */
+  /**
+   * The finding is located at the dev brokers, but the settings it names are shared by all
+   * environments.
+   */
   @Test
   void optionsOfAllAreLoweredForOneBrokerAlone() {
     String help = help(
@@ -81,7 +84,9 @@ class EnvironmentAdviceTest {
             text("unclean.leader.election.enable: true", "replicationFactor: 3", "lint: {}")));
   }
 
-  /** With three replicas a minimum of three stops writes, with four it does not. */
+  /**
+   * min.insync.replicas=3 blocks writes during a restart with three replicas, but not with four.
+   */
   @Test
   void noEditForOneEnvironmentChangesAnother() {
     String text = text("num.partitions: 3", "config: {retention.ms: 1000}", "lint: {}")

@@ -13,7 +13,10 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/** A cluster in k3d or kind: what is said of its external listener has one answer. */
+/**
+ * Tests that an external listener on localhost, as used with k3d or kind, produces exactly one
+ * finding.
+ */
 class ExposedLocalhostTest {
   private static final String KAFKA = """
       apiVersion: kafka-k3s/v1
@@ -59,7 +62,7 @@ class ExposedLocalhostTest {
         findings(directory, KAFKA.formatted(1, "NodePort", host, 30000)));
   }
 
-  /** Returns what is said of names and external access. */
+  /** Returns the findings about host names and external access. */
   private static List<String> findings(Path directory, String text) throws IOException {
     Path file = Files.writeString(directory.resolve("kafka.yaml"), text);
     Findings findings = new Findings();

@@ -12,7 +12,9 @@ import org.apache.maven.project.MavenProject;
 import org.codehaus.plexus.util.xml.Xpp3DomBuilder;
 import org.junit.jupiter.api.Test;
 
-/** Whether tests are about to run that need brokers. */
+/**
+ * Tests how Failsafe's version and configuration affect {@code -DskipTests} and {@code argLine}.
+ */
 class FailsafeFlagsTest {
   @Test
   void failsafeSince36RunsInSpiteOfSkipTests() {

@@ -26,8 +26,8 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestFactory;
 
 /**
- * What is fixed in kafka.yaml: {@code fix/<case>/before.yaml} becomes {@code after.yaml}, which
- * lints clean of what was fixed. Cases named {@code nothing-…} stay as they are.
+ * Tests the automatic fixes. Each {@code fix/<case>/before.yaml} must become {@code after.yaml}, in
+ * which the fixed findings no longer occur. Cases named {@code nothing-…} must stay unchanged.
  */
 class FixCasesTest {
   private static Function<String, LintOutcome> judge(Path directory) {

@@ -51,7 +51,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/** A client on this machine reaches every broker of a cluster whose ports are forwarded. */
+/** Tests that a local client reaches every broker through forwarded ports. */
 @EnabledOnOs(value = OS.LINUX, disabledReason = "one loopback address per pod")
 class ForwardedPortsTest {
   private static final int PARTITIONS = 3;
@@ -62,7 +62,10 @@ class ForwardedPortsTest {
 
   private final List<String> output = new CopyOnWriteArrayList<>();
 
-  /** Kafka's client writes digits of the locale into SCRAM messages, which brokers reject. */
+  /**
+   * Kafka's client formats numbers in SCRAM messages with the default locale, and brokers reject
+   * non-Latin digits.
+   */
   @BeforeAll
   static void useLatinDigits() {
     Locale.setDefault(Locale.ROOT);
@@ -148,7 +151,10 @@ class ForwardedPortsTest {
     return LocalSecrets.cluster(compilation.files().values().iterator().next()).orElseThrow();
   }
 
-  /** Returns the file of a client that has the credentials of a user on the local brokers. */
+  /**
+   * Writes a client.properties with the credentials of a user on the local brokers, and returns its
+   * path.
+   */
   private Path client(Cluster cluster, LocalCluster local, int port) throws Exception {
     String secret = Files.readString(local.clientProperties(local.clientListener()))
         .lines()
@@ -232,7 +238,7 @@ class ForwardedPortsTest {
     }
   }
 
-  /** Returns the first of some ports in a row that are free. */
+  /** Returns a free port to use as the first of several consecutive ports. */
   private static int freePorts() throws IOException {
     try (ServerSocket free = new ServerSocket(0)) {
       return Math.min(free.getLocalPort(), 60_000);

@@ -11,7 +11,7 @@ import java.util.Optional;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** What is rehearsed of a folder of manifests, and what is said of the rest of it. */
+/** Tests which clusters are found in a manifest directory, and how other content is reported. */
 class FoundClustersTest {
   private static final String ENVIRONMENT = "src/test/resources/lint/bases/environment";
   private static final String END =

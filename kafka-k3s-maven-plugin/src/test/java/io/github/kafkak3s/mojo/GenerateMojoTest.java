@@ -23,7 +23,9 @@ import org.apache.maven.plugin.logging.Log;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** What the goal {@code generate} says where a file was changed since, or is one of several. */
+/**
+ * Tests the messages of {@code generate} when kafka.yaml changes or shares its output directory.
+ */
 @MojoTest
 @Basedir("src/test/resources/goals")
 class GenerateMojoTest {

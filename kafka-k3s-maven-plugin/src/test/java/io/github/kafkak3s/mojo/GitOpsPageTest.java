@@ -21,7 +21,7 @@ import java.util.Map;
 import java.util.regex.Pattern;
 import org.junit.jupiter.api.Test;
 
-/** The objects for Argo CD and Flux, with the values of a repository. */
+/** Tests the Argo CD and Flux objects that are filled in for a repository. */
 class GitOpsPageTest {
   private static final Pattern BLOCK = Pattern.compile("(?s)```yaml\n(.*?)```\n");
   private static final String PAGE = RulePages.text(GitOpsPage.NAME).orElseThrow();
@@ -77,7 +77,7 @@ class GitOpsPageTest {
     assertEquals("shop-infra", objects.get(3).textAt("spec", "sourceRef", "name"));
   }
 
-  /** Flux applies no object of a bundle while it cannot decrypt one. */
+  /** Flux applies nothing from a bundle if it cannot decrypt one of its objects. */
   @Test
   void encryptedSecretsNeedAKey() {
     List<YamlNode> objects = filled().stream().map(GitOpsPageTest::read).toList();
@@ -94,7 +94,7 @@ class GitOpsPageTest {
             (text, expected) -> assertEquals(expected, GitOpsPage.decryption(List.of(text)), text));
   }
 
-  /** The schemas are no part of this project; without them the fields are only read. */
+  /** The schemas are not part of this project. Without them, the test only parses the objects. */
   @Test
   void fitTheSchemasOfArgoCdAndFlux() throws Exception {
     Path folder = Path.of(System.getProperty("kafka-k3s.schemas", "no-folder-given"));

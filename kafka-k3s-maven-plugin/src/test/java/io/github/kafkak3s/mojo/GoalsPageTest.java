@@ -14,7 +14,7 @@ import org.apache.maven.plugin.descriptor.PluginDescriptorBuilder;
 import org.codehaus.plexus.configuration.PlexusConfiguration;
 import org.junit.jupiter.api.Test;
 
-/** The committed page of the goals says what Maven reads about them. */
+/** Tests that docs/goals.md matches the plugin descriptor. */
 class GoalsPageTest {
   private static final String HEAD = """
       # Goals
@@ -74,7 +74,7 @@ class GoalsPageTest {
         + line(parameter.getDescription()) + " |\n";
   }
 
-  /** Javadoc as one line of Markdown. */
+  /** Converts Javadoc HTML to a single line of Markdown. */
   private static String line(String html) {
     return html.replaceAll("\\s+", " ")
         .replaceAll("</?code>", "`")

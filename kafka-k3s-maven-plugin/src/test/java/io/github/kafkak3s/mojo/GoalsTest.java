@@ -23,7 +23,7 @@ import org.apache.maven.plugin.MojoFailureException;
 import org.apache.maven.plugin.logging.Log;
 import org.junit.jupiter.api.Test;
 
-/** The goals with parameters as Maven injects them; whole builds are in {@code src/it}. */
+/** Tests the goals with parameters injected by Maven. Full builds are tested in {@code src/it}. */
 @MojoTest
 @Basedir("src/test/resources/goals")
 class GoalsTest {
@@ -102,7 +102,7 @@ class GoalsTest {
     assertEquals("there is no page docs/replace-disks.md", fault.getMessage());
   }
 
-  /** Users have the plugin, not its docs. */
+  /** Users may not have the docs directory, so messages must offer an {@code explain} command. */
   @Test
   @InjectMojo(goal = "explain", pom = "pom.xml")
   void pagesThatAMessageNamesHaveACommand(ExplainMojo explain) {

@@ -35,7 +35,10 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** What a running cluster of one node gets when kafka.yaml asks for three, and later on. */
+/**
+ * Tests the manifests generated when a running cluster scales up from one node to three, and later
+ * changes.
+ */
 class GrownClusterTest {
   private static final String KAFKA_YAML = """
       apiVersion: kafka-k3s/v1
@@ -69,7 +72,7 @@ class GrownClusterTest {
     return compilation;
   }
 
-  /** Compiles a kafka.yaml, and commits the result. */
+  /** Compiles a kafka.yaml and writes the result as the committed bundle. */
   private Map<String, String> commit(String text) throws IOException {
     Bundle bundle = compile(text).bundles().get(0);
     CaseFiles.replace(project.resolve("deploy/kafka"), bundle.files());
@@ -117,7 +120,7 @@ class GrownClusterTest {
     Golden.check(CaseFiles.group("growth").resolve(release + ".txt"), edits.toString());
   }
 
-  /** A cluster whose controllers are no brokers. */
+  /** Returns a kafka.yaml with dedicated controllers and brokers. */
   private static String apart(int controllers, int brokers) {
     String pools = "controllers: {roles: [controller], firstNodeId: 0, replicas: " + controllers
         + ", storage: {size: 1Gi}}\n    brokers: {roles: [broker], firstNodeId: 100, replicas: "
@@ -135,7 +138,7 @@ class GrownClusterTest {
     assertSurvives(apart(1, 3), apart(3, 3));
   }
 
-  /** Before 4.1 Kafka has no share groups, and no controllers that join. */
+  /** Kafka before 4.1 has no share groups and cannot add controllers. */
   @Test
   void brokersGrowWithEachRelease() throws IOException {
     commit(apart(3, 1).replace("4.3.1", "3.9.2"));
@@ -185,7 +188,7 @@ class GrownClusterTest {
     assertTrue(upgraded.get("kafka-configmap.yaml").contains("quorum.bootstrap.servers"));
   }
 
-  /** Nothing else comes with a file that was deleted by mistake. */
+  /** Regenerating after a file was deleted by accident must only restore that file. */
   @Test
   void aMissingConfigMapIsNoGrowth() throws IOException {
     Map<String, String> all = commit(yaml("4.3.1", 1));
@@ -206,7 +209,7 @@ class GrownClusterTest {
         0, smaller.counts().get(Severity.ERROR), () -> smaller.findings().toString());
   }
 
-  /** What has never been applied, or has not gone far, leaves a static quorum behind. */
+  /** A scale-up that was never applied, or was stopped early, leaves the quorum static. */
   @Test
   void keepsItsListOfVotersWhereTheGrowthIsTakenBack() throws IOException {
     commit(yaml("4.3.1", 1));

@@ -24,7 +24,7 @@ import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** What kafka.yaml promises is judged at the line that promises it. */
+/** Tests that a violated guarantee is reported at its line in kafka.yaml. */
 class GuaranteesTest {
   @TempDir
   private Path directory;
@@ -77,7 +77,7 @@ class GuaranteesTest {
             durability: {nodeFailures: 3}"""));
   }
 
-  /** What is left to the compiler follows what is written of default topics. */
+  /** Settings that the compiler derives follow the explicit settings for default topics. */
   @Test
   void twoFailuresTakeFiveReplicasOfEveryTopic() throws IOException {
     assertEquals(List.of(), said("""

@@ -27,9 +27,8 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /**
- * What is built to exhaust a reader ends with a finding at its place or with nothing to say, and
- * four times as much of it takes about four times the memory. {@code -Dkafka-k3s.hostile=20} makes
- * all of it that many times as large.
+ * Tests that input designed to exhaust the parser ends with a located finding or no finding, and
+ * that memory use grows linearly. {@code -Dkafka-k3s.hostile=20} makes the inputs 20 times larger.
  */
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
 @Tag("slow")
@@ -144,7 +143,7 @@ class HostileManifestsTest {
     }
   }
 
-  /** Each pod sees the files of all others, and copies them. The last one has the wrong id. */
+  /** Each pod mounts and copies the files of all pods. The last pod has a duplicate node id. */
   @ParameterizedTest
   @ValueSource(strings = {".properties", ".conf.properties", ""})
   void aFileForEachPod(String ending) throws IOException {
@@ -275,8 +274,9 @@ class HostileManifestsTest {
   }
 
   /**
-   * Returns what is found in four times a size. What a thread allocates is a count, the same on
-   * every machine; one time and a half leaves room for what grows by doubling.
+   * Lints the input at one and four times the size, asserts roughly linear allocation, and returns
+   * the larger input's findings. Allocated bytes are the same on every machine. The 1.5x margin
+   * allows for collections that grow by doubling.
    */
   private List<String> grown(int size, IntFunction<String> text) throws IOException {
     String small = text.apply(size * TIMES);

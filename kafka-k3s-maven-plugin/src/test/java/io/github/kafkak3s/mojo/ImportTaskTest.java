@@ -34,8 +34,8 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 /**
- * The kafka.yaml of manifests in many styles: those that the project began with, those of the
- * lint's tests and Strimzi's, each in {@code import/<style>[-<cluster>].yaml}.
+ * Tests importing manifests in many styles: the project's original manifests, the lint test cases
+ * and Strimzi resources. The expected output is in {@code import/<style>[-<cluster>].yaml}.
  */
 class ImportTaskTest {
   @TestFactory
@@ -61,12 +61,14 @@ class ImportTaskTest {
           .filter(finding -> finding.severity() == Severity.ERROR)
           .toList();
       assertEquals(List.of(), errors);
-      // How the passwords and keys of the manifests begin.
+      // All passwords and keys in the test manifests start with this prefix.
       assertFalse(text.contains("copied-"), text);
     }
   }
 
-  /** What hides a volume, or keeps the metadata elsewhere, must not be taken for the records. */
+  /**
+   * A volume must not be reused if another mount hides it or the metadata log is stored elsewhere.
+   */
   @ParameterizedTest
   @CsvSource(
       delimiter = '|',
@@ -141,7 +143,6 @@ class ImportTaskTest {
     assertFalse(text.contains("authentication: scram"), text);
   }
 
-  /** Returns the kafka.yaml of manifests in one line, without the signs of comments. */
   @ParameterizedTest
   @CsvSource({"33, 33", "200, 200", "9092, 997"})
   void manyReplicasChangeNothingElse(int written, int imported, @TempDir Path directory)
@@ -154,6 +155,7 @@ class ImportTaskTest {
         imported(pools.replace("PODS", String.valueOf(written)), directory));
   }
 
+  /** Returns the imported kafka.yaml as a single line, without comment markers. */
   private static String imported(String manifests, Path directory)
       throws IOException, MojoFailureException {
     Files.writeString(directory.resolve("old.yaml"), manifests);
@@ -185,7 +187,7 @@ class ImportTaskTest {
     assertEquals(open.getMessage(), same.getMessage());
   }
 
-  /** What is proposed is taken: overlays of one base, and files beside each other. */
+  /** Follows the suggested paths, for overlays of one base and for sibling files. */
   @Test
   void clustersOfTheSameNameAreChosenByTheirPath(@TempDir Path directory) throws Exception {
     String cluster =
@@ -234,7 +236,7 @@ class ImportTaskTest {
         fault.getMessage());
   }
 
-  /** As Windows saves it, and {@code kubectl get all -o yaml} prints it. */
+  /** Covers {@code kubectl get all -o yaml} output in the encodings that Windows uses. */
   @Test
   void exportsAreReadInAnyEncoding(@TempDir Path directory) throws Exception {
     String source = Files.readString(CaseFiles.group("import").resolve("export/all.yaml"));
@@ -255,7 +257,10 @@ class ImportTaskTest {
         fault.getMessage());
   }
 
-  /** A field of a resource of Strimzi is in kafka.yaml, or a comment names it or its parent. */
+  /**
+   * Every field of a Strimzi resource must be imported, or a comment must name the field or its
+   * parent.
+   */
   @Test
   void everyFieldOfStrimziIsCarriedOverOrNamed(@TempDir Path directory) throws IOException {
     Pattern map = Pattern.compile("(\\w*)(: |- )\\{(?=.)");
@@ -263,7 +268,7 @@ class ImportTaskTest {
       StringBuilder source = new StringBuilder();
       Map<String, String> parents = new LinkedHashMap<>();
       boolean isSpec = false;
-      // Strimzi's operators have no counterpart.
+      // Strimzi's operator sections have no equivalent, so do not add markers to them.
       for (String line : Files.readString(
               CaseFiles.group("import").resolve(name).resolve("kafka.yaml"))
           .replace("Operator: {}", "Operator:")

@@ -37,7 +37,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
-/** Resolves by Maven's own resolver, out of the local repository of this build. */
+/** Tests resolving Kafka with Maven's real resolver against this build's local repository. */
 @MojoTest
 @Tag("slow")
 class KafkaJarsResolverTest {
@@ -51,7 +51,7 @@ class KafkaJarsResolverTest {
   @ParameterizedTest
   @MethodSource("releases")
   void findsWhatTheLabRuns(String version) throws Exception {
-    // Beside them the lab has the tools behind bin/kafka-*.sh, which no broker needs.
+    // The test classpath also has the jar for bin/kafka-*.sh, which brokers do not need.
     List<Path> jars = Classpath.of("kafka-" + version).jars().stream()
         .filter(jar -> !jar.endsWith("kafka-tools-" + version + ".jar"))
         .toList();
@@ -115,13 +115,13 @@ class KafkaJarsResolverTest {
     return resolver(repository, remote, "");
   }
 
-  /** A resolver that knows a local repository without the jar of one artifact. */
+  /** Returns a resolver whose local repository hides the jar of one artifact. */
   private KafkaJarsResolver resolver(
       Path repository, List<RemoteRepository> remote, String hidden) {
     DefaultRepositorySystemSession session = MavenRepositorySystemUtils.newSession();
     session.setOffline(true);
     session.setSystemProperties(System.getProperties());
-    // Whatever is there counts, wherever it was downloaded from.
+    // The "simple" layout accepts artifacts regardless of the repository they came from.
     LocalRepository local = new LocalRepository(repository.toFile(), "simple");
     LocalRepositoryManager manager = system.newLocalRepositoryManager(session, local);
     session.setLocalRepositoryManager((LocalRepositoryManager) Proxy.newProxyInstance(
@@ -144,7 +144,7 @@ class KafkaJarsResolverTest {
     return KafkaReleases.find(version).orElseThrow();
   }
 
-  /** The directory that the jars have in common, and their group ids below it. */
+  /** Returns the root of the local repository that contains the jars. */
   private static Path repositoryOf(List<Path> jars) {
     Path kafka = jars.stream()
         .filter(jar -> jar.getFileName().toString().startsWith("kafka_2.13-"))

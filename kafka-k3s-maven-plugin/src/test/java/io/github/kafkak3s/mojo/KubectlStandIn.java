@@ -10,17 +10,17 @@ import java.nio.file.Path;
 import java.util.Properties;
 
 /**
- * Stands for {@code kubectl port-forward}: it prints the same, fails in the same way once the pod
- * is gone, and leads to an address instead of a pod.
+ * A fake {@code kubectl port-forward} that forwards to a local address instead of a pod. It prints
+ * the same output as kubectl and fails the same way when the pod is gone.
  */
 final class KubectlStandIn {
   private KubectlStandIn() {}
 
   /**
-   * Forwards until it is killed or a connection fails.
+   * Forwards connections until the process is killed or a connection fails.
    *
-   * @param args a file with the address of each pod, options, {@code port-forward}, options,
-   *     {@code pod/<name>} and {@code :<port>}
+   * @param args a file with the address of each pod, followed by kubectl's arguments: options,
+   * {@code port-forward}, options, {@code pod/<name>} and {@code :<port>}
    */
   public static void main(String[] args) throws IOException {
     String pod = args[args.length - 2].replace("pod/", "");
@@ -52,7 +52,7 @@ final class KubectlStandIn {
           to) {
         from.getInputStream().transferTo(to.getOutputStream());
       } catch (IOException e) {
-        // One end has closed the connection.
+        // The client or the broker closed the connection.
       }
     });
     thread.setDaemon(true);

@@ -7,13 +7,14 @@ import java.util.Optional;
 import java.util.SortedMap;
 
 /**
- * Manifests to lint, and how.
+ * A fuzz input for {@code lint}: manifests and lint settings.
  *
- * @param files the bytes of each file by its path
- * @param intent what they are for
- * @param settings what has been decided about the rules
- * @param output a number that says which report is written; each has its turn
- * @param baseline changes the baseline that holds what was found; empty where there is none
+ * @param files the content of each file, keyed by path
+ * @param intent the lint context, such as the target nodes
+ * @param settings the rule overrides
+ * @param output a number that selects the report format
+ * @param baseline the choices for mutating the baseline of the findings; empty to run without a
+ * baseline
  */
 record ManifestInput(
     SortedMap<String, byte[]> files,

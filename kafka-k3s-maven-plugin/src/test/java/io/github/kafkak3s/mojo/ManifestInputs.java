@@ -27,8 +27,8 @@ import java.util.TreeMap;
 import java.util.stream.Stream;
 
 /**
- * Inputs that choices make of the project's own manifests: the cases of every rule, the good
- * bundles, the seed, and what other tools write.
+ * Generates fuzz inputs by mutating the project's test manifests: rule cases, valid bundles, the
+ * seed manifests and the output of other tools.
  */
 final class ManifestInputs {
   private static final Place HERE = new Place("kafka.yaml", 1, 1, "");
@@ -64,7 +64,7 @@ final class ManifestInputs {
         rules.stream().flatMap(rule -> Stream.of(rule.id(), rule.slug())).toList());
   }
 
-  /** Makes an input: the same bytes, the same input. */
+  /** Generates an input deterministically from the given bytes. */
   ManifestInput of(byte[] bytes) {
     Choices choices = new Choices(bytes);
     SortedMap<String, String> texts = new TreeMap<>(choices.of(bundles));
@@ -89,7 +89,7 @@ final class ManifestInputs {
         written, intent, settings, output, hasBaseline ? Optional.of(choices) : Optional.empty());
   }
 
-  /** Returns a kustomization of these files, or another one's. */
+  /** Returns a kustomization for the given files, or a kustomization from another bundle. */
   private String kustomization(SortedMap<String, String> texts, Choices choices) {
     if (choices.below(2) == 0) {
       return choices.of(kustomizations);

@@ -10,7 +10,7 @@ import org.apache.maven.project.MavenProject;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Modules that were given one directory for their reports do not overwrite one another's. */
+/** Tests that modules sharing a report directory do not overwrite each other's reports. */
 class NamedDirectoryTest {
   @TempDir
   Path root;

@@ -42,8 +42,8 @@ import org.junit.jupiter.api.TestFactory;
 import org.junit.jupiter.api.io.TempDir;
 
 /**
- * What the lint says of our own output: never an error, and exactly the warnings and infos of
- * lint.txt beside each golden bundle, each at the line of kafka.yaml that causes it.
+ * Lints the golden bundles. There must be no errors, and the warnings and infos must match each
+ * bundle's lint.txt, including their locations in kafka.yaml.
  */
 class OwnOutputTest {
   private static final OptionCatalogues CATALOGUES = new OptionCatalogues();
@@ -63,7 +63,7 @@ class OwnOutputTest {
     assertEquals(0, report.counts().get(Severity.ERROR), said);
   }
 
-  /** What kafka.yaml has no field for is proposed to nobody who writes one. */
+  /** Help for generated manifests must only suggest changes that are possible in kafka.yaml. */
   @Test
   void helpsInTheWordsOfKafkaYaml() {
     Map<String, String> help = new TreeMap<>();
@@ -76,8 +76,8 @@ class OwnOutputTest {
   }
 
   /**
-   * On the last release of each line, as far as it can be compiled for it: no error, and what
-   * differs from lint.txt stands in lint-releases.txt.
+   * Lints each bundle with the latest patch of every Kafka minor version that it compiles for.
+   * Differences from lint.txt are recorded in lint-releases.txt.
    */
   @TestFactory
   Stream<DynamicTest> isWithoutErrorsOnEveryLineOfReleases(@TempDir Path copies)
@@ -130,7 +130,7 @@ class OwnOutputTest {
   }
 
   private static String withoutNumbers(String line) {
-    // An image that must be named moves lines.
+    // Ignore line numbers, because releases that need an explicit image shift them.
     return line.replaceAll("[0-9]+\\.[0-9]+\\.[0-9]+", "VERSION").replaceAll(":[0-9]+:[0-9]+", "");
   }
 

@@ -23,7 +23,7 @@ import java.util.stream.Stream;
 import org.junit.jupiter.api.DynamicTest;
 import org.junit.jupiter.api.TestFactory;
 
-/** What each golden bundle is proved to survive: proof.txt beside it. */
+/** Compares the availability proof of each golden bundle with its proof.txt. */
 class OwnProofsTest {
   private static final int WIDEST = 100;
 

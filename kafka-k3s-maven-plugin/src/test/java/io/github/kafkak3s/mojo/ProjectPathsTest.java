@@ -35,7 +35,7 @@ class ProjectPathsTest {
     ProjectPaths paths =
         new ProjectPaths(root.resolve("platform"), root.resolve("platform/orders"));
     assertEquals("orders/", paths.checkoutPrefix());
-    // A worktree or a submodule has a file.
+    // In a worktree or submodule, .git is a file.
     Files.writeString(root.resolve(".git"), "gitdir: elsewhere");
     assertEquals("platform/orders/", paths.checkoutPrefix());
     assertEquals("orders/", paths.prefix());

@@ -7,7 +7,7 @@ import io.github.kafkak3s.manifests.ManifestModel;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
-/** Where the reports of several clusters go. */
+/** Tests the report directory names for multiple clusters. */
 class RehearseTaskTest {
   private static RunnableCluster cluster(String directory, String golden) throws Exception {
     ManifestModel bundle = LocalBundles.golden(golden);

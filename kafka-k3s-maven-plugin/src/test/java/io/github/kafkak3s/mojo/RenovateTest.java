@@ -14,10 +14,7 @@ import java.util.regex.MatchResult;
 import java.util.regex.Pattern;
 import org.junit.jupiter.api.Test;
 
-/**
- * The expression that the docs give to Renovate finds the release of Kafka with its digest, and
- * nothing else.
- */
+/** Tests that the Renovate regex in the docs matches only the Kafka version and its digest. */
 class RenovateTest {
   private static final String DIGEST = "sha256:" + "1f0c6a35".repeat(8);
 

@@ -87,7 +87,7 @@ class RepairCommandTest {
     return RepairCommand.call(root, project, descriptor, "generate", Map.of());
   }
 
-  /** Returns a project that has the plugin in its build. */
+  /** Returns a project that declares the plugin in its build section. */
   private MavenProject declaring(String pom) throws IOException {
     MavenProject project = project(pom);
     project.getBuild().addPlugin(plugin());

@@ -20,7 +20,10 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/** The commands of docs/taking-over-disks.md fit the kafka.yaml that its first step writes. */
+/**
+ * Tests that the commands in docs/taking-over-disks.md match the kafka.yaml that its first step
+ * imports.
+ */
 class ReusedVolumesPageTest {
   private static final Pattern WORKLOAD =
       Pattern.compile("kind: StatefulSet\n.*?\n  name: (\\S+)", Pattern.DOTALL);

@@ -30,7 +30,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /**
- * What {@code check} says in a repository of Git about a change since the branch that is deployed.
+ * Tests {@code check} on reverted commits in a Git repository, compared with the deployed branch.
  */
 @MojoTest
 @Basedir("src/test/resources/goals")
@@ -74,7 +74,7 @@ class RevertedCommitTest {
     revert();
     assertEquals(List.of("KK9504", "KK9505", "KK9510"), refused(check));
 
-    // The way out that the message names.
+    // Follow the fix that the message suggests.
     git("restore", "--source=main", "deploy");
     assertThrows(MojoFailureException.class, () -> run(generate));
     MojoExtension.setVariableValueToObject(
@@ -84,7 +84,7 @@ class RevertedCommitTest {
     git("commit", "-qm", "Remove two nodes");
     assertEquals(List.of(), refused(check));
 
-    // What was accepted once is not accepted for the next growth.
+    // An earlier acceptance does not apply to the next reverted scale-up.
     git("checkout", "-q", "main");
     git("merge", "-q", "revert");
     MojoExtension.setVariableValueToObject(generate, "accept", Set.of());
@@ -116,7 +116,10 @@ class RevertedCommitTest {
     assertEquals(List.of("KK9506"), refused(check));
   }
 
-  /** The API server has rejected it, and the branch that is deployed has the smaller manifests. */
+  /**
+   * The API server rejected the revert, but the deployed branch already has the scaled-down
+   * manifests.
+   */
   @Test
   void acceptedAfterThePush(@InjectMojo(goal = "generate", pom = "pom.xml") GenerateMojo generate)
       throws Exception {
@@ -155,7 +158,7 @@ class RevertedCommitTest {
     git("revert", "--no-edit", "HEAD");
   }
 
-  /** Returns the rules by which the change is refused, sorted. */
+  /** Returns the sorted ids of the rules that reject the change. */
   private List<String> refused(CheckMojo check) throws Exception {
     MojoExtension.setVariableValueToObject(check, "base", "main");
     clearInvocations(log);

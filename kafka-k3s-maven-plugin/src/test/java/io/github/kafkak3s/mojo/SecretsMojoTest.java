@@ -26,7 +26,7 @@ import org.apache.maven.plugin.logging.Log;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** What the goal {@code secrets} says. */
+/** Tests the output of the {@code secrets} goal. */
 @MojoTest
 @Basedir("src/test/resources/goals")
 class SecretsMojoTest {
@@ -83,7 +83,7 @@ class SecretsMojoTest {
         message);
   }
 
-  /** The files are on this computer, and the cluster has lost its Secrets. */
+  /** The Secret files exist locally, but the cluster has lost its Secrets. */
   @Test
   @InjectMojo(goal = "secrets", pom = "pom.xml")
   void printsTheWayBackAfterADeletedNamespace(SecretsMojo secrets) throws Exception {
@@ -94,7 +94,7 @@ class SecretsMojoTest {
     verify(log, never()).info(back);
     secrets.execute();
     verify(log).info(back);
-    // A user that is new since then.
+    // Simulate a user that was added later.
     Files.delete(temporary.resolve("orders/orders-user-shop.yaml"));
     secrets.execute();
     verify(log, times(2)).info(back);

@@ -17,7 +17,7 @@ import org.apache.maven.plugin.MojoFailureException;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** The goal {@code status} where it finds no single cluster to query. */
+/** Tests the {@code status} goal when there is not exactly one cluster to query. */
 @MojoTest
 @Basedir("src/test/resources/goals")
 class StatusMojoTest {
@@ -35,7 +35,7 @@ class StatusMojoTest {
   @Inject
   private MavenSession session;
 
-  /** Runs the goal on manifests of some environments. */
+  /** Runs the goal on manifests for the given environments and returns the failure message. */
   private String failure(StatusMojo status, String... environments) throws Exception {
     when(session.getExecutionRootDirectory()).thenReturn(temporary.toString());
     for (String environment : environments) {

@@ -9,7 +9,7 @@ import java.util.Optional;
 import java.util.Properties;
 import org.junit.jupiter.api.Test;
 
-/** What the tests of a module get of the brokers that run for them. */
+/** Tests the properties that pass broker addresses to a module's tests. */
 class TestPropertiesTest {
   private final Properties properties = new Properties();
   private final Map<String, String> servers = new LinkedHashMap<>();

@@ -27,7 +27,7 @@ class BaseCommitTest {
         Map.of("CI_MERGE_REQUEST_DIFF_BASE_SHA", COMMIT, "CI_MERGE_REQUEST_TARGET_BRANCH_SHA", ""));
   }
 
-  /** Pull requests are often built as the branch that they come from. */
+  /** CI systems often build a pull request as a plain branch build. */
   @Test
   void ofAnyOtherBranchIsTheDefaultOne(@TempDir Path directory) throws Exception {
     assertBase(MAIN, gitlab("feature", COMMIT));
@@ -56,7 +56,7 @@ class BaseCommitTest {
     assertBase("f".repeat(40), github(directory, "merge_group", "gh-readonly-queue/main/pr-1"));
   }
 
-  /** A build without a push, or the first one, has nothing that was deployed before. */
+  /** The first build, or a build without a push, has no previous commit. */
   @Test
   void ofADeployedCommitIsItself() {
     assertBase("HEAD", gitlab("main", ZEROS));

@@ -46,7 +46,7 @@ class ChangedFilesTest {
         before);
   }
 
-  /** Each way in which Git cannot compare, and what the user reads. */
+  /** Checks the message for each way in which the Git comparison can fail. */
   @Test
   void saysWhyItIsUnknown(@TempDir Path directory) throws Exception {
     Path clone = repository(directory.resolve("clone"));
@@ -81,7 +81,7 @@ class ChangedFilesTest {
     return ChangedFiles.of(new Git(program, directory), revision, "").problem();
   }
 
-  /** A release before 2.30 has no {@code git diff --merge-base}. */
+  /** Git before 2.30 does not support {@code git diff --merge-base}. */
   @Test
   void comparesWithAnOldGit(@TempDir Path directory) throws Exception {
     Path clone = repository(directory.resolve("clone"));

@@ -7,7 +7,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/** The address of a repository as a cluster needs it. */
+/** Tests converting Git remote addresses to URLs that a cluster can use. */
 class GitCheckoutTest {
   @ParameterizedTest
   @CsvSource({

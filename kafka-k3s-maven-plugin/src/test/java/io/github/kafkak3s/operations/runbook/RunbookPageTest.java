@@ -17,11 +17,11 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** Runbooks have the names, ports and options of the cluster that they are printed for. */
+/** Tests that runbooks are adapted to the names, ports and settings of a cluster. */
 class RunbookPageTest {
   private static final String DISK = "replace-a-disk";
 
-  /** What names the cluster of docs in a command. */
+  /** Matches the example cluster's names in runbook commands. */
   private static final Pattern OF_DOCS = Pattern.compile(
       "-n kafka\\b|namespace kafka\\b|kafka-k3s[.]kafka\\b|\\bkafka-[0-9]\\b|kafka-bootstrap|kafka-provision|(statefulset|deploy|secrets)/kafka\\b|cluster=kafka\\b|(cluster|namespace): kafka\\b");
 

@@ -6,7 +6,7 @@ import io.github.kafkak3s.operations.kubectl.QueryResult;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
 
-/** Tables of kubectl, of a cluster whose node-3 is down. */
+/** Tests CoreDNS diagnosis from kubectl output for a cluster whose node-3 is down. */
 class CoreDnsPodsTest {
   private static final String HEADER =
       "NAME              READY   STATUS        RESTARTS      AGE   IP          NODE     NOMINATED NODE\n";

@@ -11,7 +11,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** Logs of Kafka 4.3.1, shortened. */
+/** Tests finding the cause of a failure in shortened Kafka 4.3.1 logs. */
 class FailureLogTest {
   private static void assertReason(String reason, String log) {
     assertEquals(Optional.of(reason), new FailureLog(log).reason());
@@ -68,7 +68,7 @@ class FailureLogTest {
         """);
   }
 
-  /** Kafka 4.3.1 knows the voters of its metadata log, whatever its configuration says. */
+  /** Kafka 4.3.1 uses the voters from its metadata log, regardless of its configuration. */
   @Test
   void theVotersOfTheLastElection() {
     assertEquals(List.of(0, 1, 2), new FailureLog("""
@@ -91,7 +91,7 @@ class FailureLogTest {
     assertEquals(Optional.empty(), new FailureLog(none).lastLine());
   }
 
-  /** After a crash, the session of the old process lasts for 9 seconds. */
+  /** After a crash, the old process's session lasts 9 seconds, so a few rejections are normal. */
   @Test
   void aRepeatedlyRejectedRegistrationIsAConflict() {
     String rejected = "[2026-12-21 17:21:55,751] INFO [BrokerLifecycleManager id=2] Unable to"
@@ -101,7 +101,7 @@ class FailureLogTest {
     assertTrue(new FailureLog(rejected.repeat(10)).conflict().isPresent());
   }
 
-  /** The JVM that runs this test says what it thinks of them. */
+  /** Uses the real error messages of the JVM that runs this test. */
   @ParameterizedTest
   @ValueSource(
       strings = {

@@ -4,7 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import org.junit.jupiter.api.Test;
 
-/** The commands for an Application of Argo CD. */
+/** Tests the commands for an Argo CD Application. */
 class GitOpsTest {
   @Test
   void anApplicationMayBeInAnotherNamespace() {

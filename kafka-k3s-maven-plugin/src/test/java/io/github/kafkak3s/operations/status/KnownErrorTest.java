@@ -28,7 +28,9 @@ class KnownErrorTest {
             .help());
   }
 
-  /** Before and since Kafka 4.1; lab.TokenConsequences makes Kafka say it. */
+  /**
+   * Covers the messages before and since Kafka 4.1. A lab test reproduces them on a real broker.
+   */
   @ParameterizedTest
   @ValueSource(
       strings = {
@@ -43,7 +45,10 @@ class KnownErrorTest {
         KnownError.in("kafka", message, word -> word).orElseThrow().what());
   }
 
-  /** The first text after {@code Causes.of(} is a name, unless a variable holds that. */
+  /**
+   * Assumes that the first string literal after {@code Causes.of(} is a template name, unless the
+   * name is in a variable.
+   */
   @Test
   void theCausesOfTheTableAreThoseOfTheClasses() throws Exception {
     StringBuilder code = new StringBuilder();

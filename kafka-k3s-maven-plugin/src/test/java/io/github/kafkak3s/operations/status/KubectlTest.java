@@ -22,7 +22,9 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/** A script stands for kubectl: it prints saved answers and logs each call. */
+/**
+ * Tests cluster queries against a fake kubectl script that prints saved output and logs each call.
+ */
 @DisabledOnOs(OS.WINDOWS)
 class KubectlTest {
   private static final String KUBECTL = """
@@ -93,7 +95,7 @@ class KubectlTest {
     }
   }
 
-  /** A JVM in a pod shares the memory limit of its broker. */
+  /** Each JVM started in a pod shares the broker's memory limit. */
   @Test
   void oneBrokerRunsOneProgram() throws Exception {
     CommittedManifests committed = StatesTest.committed("smallest");
@@ -106,7 +108,7 @@ class KubectlTest {
     assertEquals(List.of("kafka-0"), pods);
   }
 
-  /** A pod may restart while it is asked. */
+  /** A pod may restart while it is being queried. */
   @Test
   void anotherBrokerAnswersForOneThatHasJustEnded() throws Exception {
     CommittedManifests committed = StatesTest.committed("smallest");
@@ -121,7 +123,7 @@ class KubectlTest {
     assertTrue(lines.contains("  quorum: leader kafka-0, 3 voters"), lines::toString);
   }
 
-  /** The client properties go through stdin, so that no file remains in the pod. */
+  /** The client properties are passed on stdin, so that no file remains in the pod. */
   @Test
   void toolsPresentTheCertificateOfTheBroker() throws Exception {
     CommittedManifests committed = StatesTest.committed("secured");
@@ -133,7 +135,9 @@ class KubectlTest {
     assertTrue(options.contains("ssl.keystore.key=${tls:/etc/kafka-k3s-tls:tls.key}\n"), options);
   }
 
-  /** Kafka's config providers reject the path of a certificate that comes with the restart. */
+  /**
+   * Kafka's config providers reject the path of a certificate that is only mounted after a restart.
+   */
   @Test
   void toolsNameNoOtherCertificate() throws Exception {
     CommittedManifests committed = StatesTest.committed("own-certificate");
@@ -168,7 +172,7 @@ class KubectlTest {
     assertTrue(none.help().startsWith(help), none.help());
   }
 
-  /** When one query has used up the time, no other begins. */
+  /** Once a query has used up the timeout, no further query starts. */
   @Test
   void allQueriesShareOneTimeLimit() throws Exception {
     CommittedManifests committed = StatesTest.committed("smallest");
@@ -184,7 +188,7 @@ class KubectlTest {
     assertFalse(Files.exists(directory.resolve("calls")));
   }
 
-  /** The API server answers only when the first line has been written. */
+  /** The fake API server responds only after the first line has been printed. */
   @Test
   void theFirstLineDoesNotWaitForTheApiServer() throws Exception {
     CommittedManifests committed = StatesTest.committed("smallest");
@@ -226,7 +230,7 @@ class KubectlTest {
         Files.readAllLines(directory.resolve("calls")));
   }
 
-  /** A user may have the right to list only some kinds. */
+  /** A user may have permission to list only some kinds. */
   @Test
   void anIncompleteAnswerIsUsed() throws Exception {
     CommittedManifests committed = StatesTest.committed("smallest");

@@ -14,7 +14,7 @@ import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** No help costs the cluster a pod that it needs. */
+/** Tests that no help message suggests deleting a pod that the cluster needs. */
 class PodDeletionTest {
   private static final Pattern IN_SOURCE = Pattern.compile("(?i)delete pods? |delete[^\\n]* pod/"
       + "|rollout restart|set restart |restart (all pods|them)|and restart the pods|\\{pods}");
@@ -49,7 +49,10 @@ class PodDeletionTest {
     assertEquals(List.of(), harmful);
   }
 
-  /** Each state alone, and while each pod in turn starts with an old revision. */
+  /**
+   * Checks each state by itself and during a rollout in which one pod is starting with an old
+   * revision.
+   */
   @Test
   void noHelpOfAnyStateDoesHarm() throws Exception {
     CommittedManifests smallest = StatesTest.committed("smallest");
@@ -73,7 +76,10 @@ class PodDeletionTest {
     assertTrue(commands > 20, commands + " commands");
   }
 
-  /** Judges by the pods and the other messages alone, without the class under test. */
+  /**
+   * Checks the help against the pod states and the other problems, without using {@code
+   * PodDeletion}.
+   */
   private void check(String name, CommittedManifests committed, ClusterQueries queries)
       throws Exception {
     List<Problem> problems = Status.of(committed, queries, line -> {}).problems();
@@ -94,7 +100,8 @@ class PodDeletionTest {
           controllers.ready().stream().filter(pod -> !deleted.contains(pod)).count();
       boolean costsMajority = left < controllers.ready().size()
           && left * 2 <= controllers.all().size()
-          // A single node has no other way, and an expired certificate has cost the quorum before.
+          // Exempt single nodes, which have no alternative, and expired certificates, which already
+          // broke the quorum.
           && controllers.all().size() > 1
           && !problem.what().contains("expired");
       if (costsMajority || deleted.stream().anyMatch(starting::contains)) {

@@ -22,7 +22,7 @@ class RolloutTest {
   private final List<String> lines = new ArrayList<>();
   private final TestClock clock = new TestClock();
 
-  /** The time advances by pauses and queries alone. */
+  /** A clock that advances only during pauses and simulated queries. */
   private static final class TestClock implements Rollout.Clock {
     private Instant now = Instant.EPOCH;
 
@@ -37,7 +37,10 @@ class RolloutTest {
     }
   }
 
-  /** Waits for a cluster that has the next state at each query, and keeps the last one. */
+  /**
+   * Waits for a simulated cluster that moves to the next state on each query and stays in the last
+   * state.
+   */
   private boolean isRolledOut(String bundle, Duration timeout, String... states) throws Exception {
     CommittedManifests committed = StatesTest.committed(bundle);
     Iterator<String> next = List.of(states).iterator();
