@@ -9,11 +9,11 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.stream.Stream;
 
-/** The files of test cases, and the switch that writes what is expected anew. */
+/** Locates and reads test case files, and provides the flag that regenerates expected output. */
 public final class CaseFiles {
   /**
-   * Set to true ({@code -Dkafka-k3s.update=true}), tests write what they would expect; read the
-   * difference.
+   * Whether tests overwrite their expected output ({@code -Dkafka-k3s.update=true}). Review the
+   * diff afterwards.
    */
   public static final boolean UPDATE = Boolean.getBoolean("kafka-k3s.update");
 
@@ -31,19 +31,19 @@ public final class CaseFiles {
     return RESOURCES.resolve(name).toAbsolutePath();
   }
 
-  /** Returns a directory below {@code target} that no other JVM of the same build writes to. */
+  /** Returns a directory under {@code target} that is private to this forked test JVM. */
   public static Path own(String name) {
     return Path.of("target", name + System.getProperty("kafka-k3s.fork", "")).toAbsolutePath();
   }
 
-  /** Returns the cases of a group, one directory each, sorted. */
+  /** Returns the case directories of a group, sorted. */
   public static List<Path> cases(String group) throws IOException {
     try (Stream<Path> entries = Files.list(group(group))) {
       return entries.filter(Files::isDirectory).sorted().toList();
     }
   }
 
-  /** Returns every file below a directory as text, by its way from there with {@code /}. */
+  /** Reads all files in a directory tree, keyed by relative path with {@code /} separators. */
   public static SortedMap<String, String> texts(Path directory) throws IOException {
     SortedMap<String, String> texts = new TreeMap<>();
     if (Files.isDirectory(directory)) {
@@ -57,7 +57,7 @@ public final class CaseFiles {
     return texts;
   }
 
-  /** Makes a directory hold exactly these texts. */
+  /** Replaces the contents of a directory with the given files. */
   public static void replace(Path directory, Map<String, String> texts) throws IOException {
     for (String stale : texts(directory).keySet()) {
       if (!texts.containsKey(stale)) {

@@ -3,19 +3,22 @@ package io.github.kafkak3s;
 import java.util.List;
 
 /**
- * Choices that bytes make: the same bytes, the same choices. A fuzzer or a random generator brings
- * the bytes; where they end, the first of everything is chosen.
+ * Turns bytes from a fuzzer or random generator into a deterministic sequence of choices. Once the
+ * bytes run out, the first option is always chosen.
  */
 public final class Choices {
   private final byte[] bytes;
   private int at;
 
-  /** Makes choices of bytes. */
+  /** Creates a sequence of choices from the given bytes. */
   public Choices(byte[] bytes) {
     this.bytes = bytes.clone();
   }
 
-  /** Returns a number of 0 to {@code bound - 1}; takes one byte, or two where one is too few. */
+  /**
+   * Returns a number from 0 to {@code bound - 1}. Consumes one byte, or two if the bound exceeds
+   * 256.
+   */
   public int below(int bound) {
     int number = next();
     if (bound > 256) {
@@ -24,7 +27,7 @@ public final class Choices {
     return number % bound;
   }
 
-  /** Returns one of a list that is not empty and has at most 65,536 items. */
+  /** Picks an item from a non-empty list of at most 65,536 items. */
   public <T> T of(List<T> list) {
     return list.get(below(list.size()));
   }

@@ -17,17 +17,17 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * A class path that Maven resolves from a POM of {@code src/lab}.
+ * A classpath that Maven resolves from a POM in {@code src/lab}.
  *
- * @param name the directory of the POM, {@code kafka-4.3.1}
- * @param jars its jars, in order
+ * @param name the POM's directory name, such as {@code kafka-4.3.1}
+ * @param jars the jars, in order
  */
 public record Classpath(String name, List<Path> jars) {
   private static final Path LAB = CaseFiles.repository().resolve("src/lab");
 
   /**
-   * Returns what stands in {@code target/lab/<name>.classpath}; Maven writes it where it is old,
-   * once for all JVMs of the tests.
+   * Reads {@code target/lab/<name>.classpath}. If the file is stale, runs Maven to regenerate it,
+   * under a lock shared by all test JVMs.
    */
   public static synchronized Classpath of(String name) throws IOException {
     Path file = Path.of("target", "lab", name + ".classpath").toAbsolutePath();
@@ -41,7 +41,7 @@ public record Classpath(String name, List<Path> jars) {
     }
   }
 
-  /** Tells whether there is a POM of this name. */
+  /** Returns whether {@code src/lab} has a POM with the given name. */
   public static boolean exists(String name) {
     return Files.isDirectory(LAB.resolve(name));
   }
@@ -96,7 +96,7 @@ public record Classpath(String name, List<Path> jars) {
     }
   }
 
-  /** Returns the jars for a class loader. */
+  /** Returns the jars as URLs for a class loader. */
   public URL[] urls() throws MalformedURLException {
     URL[] urls = new URL[jars.size()];
     for (int i = 0; i < urls.length; i++) {

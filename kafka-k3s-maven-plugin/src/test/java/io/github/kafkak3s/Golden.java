@@ -13,15 +13,15 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 
-/** Texts that tests expect, each in a file. */
+/** Compares test output with golden files. */
 public final class Golden {
   private static final int SHOWN = 80;
 
   private Golden() {}
 
   /**
-   * Fails with what differs where a text is not that of its file; writes the file where tests are
-   * asked to ({@link CaseFiles#UPDATE}).
+   * Fails with a diff if a text differs from its golden file. Overwrites the file first if
+   * {@link CaseFiles#UPDATE} is set.
    */
   public static void check(Path file, String text) throws IOException {
     if (CaseFiles.UPDATE) {
@@ -32,7 +32,10 @@ public final class Golden {
     show(difference(CaseFiles.repository().relativize(file.toAbsolutePath()), expected, text));
   }
 
-  /** Does the same for all files below a directory. */
+  /**
+   * Compares a set of files with a golden directory, or overwrites it if {@link CaseFiles#UPDATE}
+   * is set.
+   */
   public static void check(Path directory, Map<String, String> texts) throws IOException {
     if (CaseFiles.UPDATE) {
       CaseFiles.replace(directory, texts);
@@ -46,7 +49,7 @@ public final class Golden {
     show(difference.toString());
   }
 
-  /** Writes each object that holds no other one on one line. */
+  /** Compacts JSON by putting each innermost object on a single line. */
   public static String json(String text) {
     return Pattern.compile("\\{\n[^{}]*}")
         .matcher(text)
@@ -57,7 +60,7 @@ public final class Golden {
     if (!difference.isEmpty()) {
       List<String> lines = difference.lines().toList();
       String rest = lines.size() > SHOWN ? "\n… " + (lines.size() - SHOWN) + " lines more" : "";
-      fail("- expected, + found; -Dkafka-k3s.update=true writes what is found\n"
+      fail("- expected, + found; -Dkafka-k3s.update=true updates the expected files\n"
           + String.join("\n", lines.subList(0, Math.min(SHOWN, lines.size())))
           + rest);
     }

@@ -9,9 +9,9 @@ import java.util.TreeSet;
 import java.util.stream.Stream;
 
 /**
- * Good bundles for tests to spoil, below {@code lint/bases}: manifests as somebody writes them, or
- * the {@code kafka.yaml} that they are compiled from. Of {@code environment} all files stand there;
- * {@code script.patch} tells by a {@link LinePatch} what differs from it.
+ * Valid bundles in {@code lint/bases} that tests modify to trigger findings. Each is either
+ * hand-written manifests or a {@code kafka.yaml}. The {@code environment} bundle is stored in full,
+ * and others such as {@code script.patch} are stored as a {@link LinePatch} against it.
  */
 public final class GoodBundles {
   private static final Path GROUP = CaseFiles.group("lint/bases");
@@ -19,7 +19,7 @@ public final class GoodBundles {
 
   private GoodBundles() {}
 
-  /** Returns their names, sorted. */
+  /** Returns the bundle names, sorted. */
   public static SortedSet<String> names() throws IOException {
     SortedSet<String> names = new TreeSet<>();
     try (Stream<Path> entries = Files.list(GROUP)) {
@@ -30,7 +30,7 @@ public final class GoodBundles {
     return names;
   }
 
-  /** Returns the files of one by their names. */
+  /** Returns the files of a bundle, keyed by name. */
   public static SortedMap<String, String> texts(String name) throws IOException {
     Path patch = GROUP.resolve(name + PATCH);
     return Files.exists(patch)

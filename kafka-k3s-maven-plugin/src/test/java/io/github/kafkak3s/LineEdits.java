@@ -7,21 +7,30 @@ import java.util.regex.Pattern;
 import java.util.stream.IntStream;
 
 /**
- * What makes one text of another, line by line and in their order: {@code -} before a line that
- * goes, {@code +} before one that comes there, {@code =} before one that comes in place of the next
- * one of its key, and a blank before one that stays and tells the place. Each line of the old text
- * is the next one of these words below the one told before it. {@code -… 3} takes three more lines,
- * {@code -…} all up to the next one told. A {@code …} at the end of a line is for the rest of it,
- * and what a test expects there ({@code # expect: …}) is written behind a line that stays.
+ * A compact line diff. Edits are applied in order, and each refers to the next matching line of the
+ * old text:
+ * <ul>
+ * <li>{@code -line} removes a line, and {@code +line} inserts a line
+ * <li>{@code =line} replaces the next line that has the same key
+ * <li>a leading space keeps a line, which serves as an anchor
+ * <li>{@code -… 3} removes three more lines, and {@code -…} removes all lines up to the next
+ * referenced line
+ * </ul>
+ *
+ * <p>A trailing {@code …} matches the rest of a line. A test expectation ({@code # expect: …})
+ * after a kept line is appended to that line.
  */
 public final class LineEdits {
-  /** What a test expects of a line, at its end. */
+  /** Starts a test expectation at the end of a line. */
   public static final String MARKER = "# expect:";
 
-  /** Where more lines than this go in a row, the first one stands for them. */
+  /** Longer runs of removed lines are abbreviated to their first line and a count. */
   private static final int SHOWN = 4;
 
-  /** {@code replicas:}, {@code - port:}, {@code num.partitions=}, {@code - {name: KAFKA_NODE_ID,}. */
+  /**
+   * Matches the key of a line, such as {@code replicas:}, {@code - port:}, {@code num.partitions=}
+   * or a flow map's {@code name} entry.
+   */
   private static final Pattern KEY = Pattern.compile(" *(- )?([^ :={]+[:=]|\\{name: [^,}]+,)");
 
   private static final String REST = "…";
@@ -33,7 +42,7 @@ public final class LineEdits {
   private final int[][] common;
   private final List<String> edits = new ArrayList<>();
 
-  /** The line of the old text behind the last one that was told. */
+  /** The index in the old text just after the last line that an edit referred to. */
   private int told;
 
   private LineEdits(List<String> old, List<String> now) {
@@ -48,12 +57,12 @@ public final class LineEdits {
     }
   }
 
-  /** Returns what differs, by the longest common subsequence of lines. */
+  /** Computes the edits between two texts, based on their longest common subsequence of lines. */
   public static List<String> of(String old, String now) {
     return new LineEdits(lines(old), lines(now)).edits();
   }
 
-  /** Returns what the edits make of a text. */
+  /** Applies edits to a text. */
   public static String apply(String text, List<String> edits) {
     List<String> old = lines(text);
     List<String> now = new ArrayList<>();
@@ -91,7 +100,7 @@ public final class LineEdits {
     return String.join("\n", now);
   }
 
-  /** Returns a line without what a test expects of it. */
+  /** Removes the test expectation from a line. */
   public static String bare(String line) {
     int at = line.indexOf(MARKER);
     return at < 0 ? line : line.substring(0, at).stripTrailing();
@@ -159,7 +168,7 @@ public final class LineEdits {
     come.subList(set, come.size()).forEach(line -> edits.add("+" + line));
   }
 
-  /** Returns whether a line takes the place of the next one of its key. */
+  /** Returns whether a line can be written as a replacement of the next line with the same key. */
   private boolean isSet(int at, String line) {
     String key = key(line);
     return !key.isEmpty()
@@ -175,7 +184,10 @@ public final class LineEdits {
     return matcher.lookingAt() ? matcher.group() : "";
   }
 
-  /** Tells a line, and before it the nearest ones that it takes to find it. */
+  /**
+   * Emits an edit for a line, preceded by as many anchor lines as are needed to locate it
+   * unambiguously.
+   */
   private void tell(char how, int line) {
     int same = old.subList(0, line).lastIndexOf(old.get(line));
     if (same >= told) {

@@ -8,10 +8,10 @@ import java.util.TreeMap;
 import java.util.stream.Collectors;
 
 /**
- * What makes the files of one bundle out of those of another one, in few lines: for each file that
- * differs {@code == <file>} and its {@link LineEdits}. Where another file of the same kind is
- * nearer, they are edits of that one, {@code == <file> like <other>}; files that go are named at
- * the end.
+ * A compact diff between the files of two bundles. Each changed file has a heading {@code ==
+ * <file>}, followed by its {@link LineEdits}. If another file of the same kind is more similar, the
+ * heading is {@code == <file> like <other>} and the edits apply to that file. Removed files are
+ * listed last.
  */
 public final class LinePatch {
   private static final String FILE = "== ";
@@ -20,12 +20,12 @@ public final class LinePatch {
 
   private LinePatch() {}
 
-  /** Returns what differs. */
+  /** Computes the patch from the old files to the new files. */
   public static String of(Map<String, String> old, SortedMap<String, String> now) {
     return of(old, Map.of(), now);
   }
 
-  /** Returns what differs, where a file may also be like one of further ones. */
+  /** Computes a patch in which a file may also be based on one of the {@code further} files. */
   public static String of(
       Map<String, String> old, Map<String, String> further, SortedMap<String, String> now) {
     StringBuilder patch = new StringBuilder();
@@ -58,12 +58,14 @@ public final class LinePatch {
     return like + "\n" + fewest.stream().map(line -> line + "\n").collect(Collectors.joining());
   }
 
-  /** Returns {@code configmap.yaml} of {@code kafka/kafka-configmap.yaml}. */
+  /**
+   * Returns a file's kind, such as {@code configmap.yaml} for {@code kafka/kafka-configmap.yaml}.
+   */
   private static String kind(String name) {
     return name.replaceFirst(".*[-/]\\d*", "");
   }
 
-  /** Returns the files that a patch makes of the old ones. */
+  /** Applies a patch to the old files and returns the result. */
   public static SortedMap<String, String> apply(Map<String, String> old, String patch) {
     SortedMap<String, String> now = new TreeMap<>(old);
     List<String> lines = patch.lines().toList();

@@ -4,17 +4,20 @@ import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
 
-/** Changes texts of manifests: as trees, which stay YAML, or as lines, which often do not. */
+/**
+ * Mutates manifests either as trees, which keeps them valid YAML, or line by line, which often does
+ * not.
+ */
 public final class ManifestMutator {
   private final TextMutator texts;
   private final TreeMutator trees;
   private final List<String> comments;
 
   /**
-   * Makes a mutator.
+   * Creates a mutator.
    *
-   * @param donors manifests that parts are taken from
-   * @param rules ids and slugs that comments name
+   * @param donors the manifests to copy fragments from
+   * @param rules the rule ids and slugs to use in suppression comments
    */
   public ManifestMutator(Collection<String> donors, List<String> rules) {
     texts = new TextMutator(List.copyOf(donors), OddValues.WORDS);
@@ -41,7 +44,7 @@ public final class ManifestMutator {
     return List.copyOf(comments);
   }
 
-  /** Returns a text with one or more changes. */
+  /** Returns the text with one or more mutations. */
   public String mutated(String text, Choices choices) {
     int way = choices.below(8);
     if (way < 2) {
@@ -57,7 +60,7 @@ public final class ManifestMutator {
     };
   }
 
-  /** Puts comments that suppress findings at the ends of lines and between them. */
+  /** Inserts suppression comments at line ends and between lines. */
   private String commented(String text, Choices choices) {
     List<String> lines = new ArrayList<>(text.lines().toList());
     int count = 1 + choices.below(4);

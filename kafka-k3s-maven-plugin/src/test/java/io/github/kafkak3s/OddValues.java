@@ -3,13 +3,13 @@ package io.github.kafkak3s;
 import java.util.List;
 
 /**
- * What nobody expects in place of a value: nothing, other kinds, numbers out of range, parts of
- * other languages, characters that are seen or not.
+ * Unexpected values for fuzzing: empty values, wrong types, out-of-range numbers, fragments of
+ * other languages, and unusual or invisible characters.
  */
 public final class OddValues {
   private static final String DIGITS = "9".repeat(400);
 
-  /** As they are written in YAML. */
+  /** The values, as raw YAML text. */
   public static final List<String> WORDS = List.of(
       "",
       "~",

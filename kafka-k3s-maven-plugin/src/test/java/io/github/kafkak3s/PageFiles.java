@@ -9,7 +9,7 @@ import java.util.TreeMap;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
-/** The files that a page of the documentation shows, as a reader copies them. */
+/** Extracts the example files from a documentation page, as a reader would copy them. */
 public final class PageFiles {
   private static final Pattern BLOCK =
       Pattern.compile("^```[a-z]+\n(.*?)^```$", Pattern.DOTALL | Pattern.MULTILINE);
@@ -17,13 +17,13 @@ public final class PageFiles {
   private static final Pattern JAVA_CLASS =
       Pattern.compile("^public class (\\w+)", Pattern.MULTILINE);
 
-  /** The pages about programs beside Kafka; the first one has the kafka.yaml for all. */
+  /** The pages about ecosystem tools. The first page has the kafka.yaml that they all share. */
   private static final List<String> COMPANIONS =
       List.of("companions", "kafka-streams", "kafka-connect", "schema-registry", "web-ui");
 
   private PageFiles() {}
 
-  /** Returns the files of all programs beside Kafka. */
+  /** Returns the example files from all ecosystem tool pages. */
   public static Map<String, String> ofCompanions() throws IOException {
     Map<String, String> files = new TreeMap<>();
     for (String page : COMPANIONS) {
@@ -33,8 +33,8 @@ public final class PageFiles {
   }
 
   /**
-   * Returns the files of a page by name: a whole kafka.yaml, manifests whose first line is a
-   * comment with their name, and Java classes.
+   * Returns a page's example files, keyed by name: a complete kafka.yaml, manifests that start with
+   * a file name comment, and Java classes.
    */
   public static Map<String, String> of(Path page) throws IOException {
     String text = Files.readString(page).replace("\r\n", "\n");

@@ -13,13 +13,13 @@ import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
-/** What no source may hold, since its output would differ from one machine to the next. */
+/** Checks the main sources for constructs whose output would differ between machines. */
 class SourcesTest {
-  /** The conversions that {@code java.util.Formatter} writes in the digits of the locale. */
+  /** Matches the {@code java.util.Formatter} conversions that use locale-specific digits. */
   private static final Pattern LOCALE_DIGITS =
       Pattern.compile("%(?:[0-9]+\\$)?[-#+ 0,(]*[0-9]*(?:\\.[0-9]+)?[deEfgG](?!nc\\{|\\{)");
 
-  /** Log4j's own pattern: its {@code %d} is the date, as is {@code %d{…}}. */
+  /** A Log4j pattern, where {@code %d} and {@code %d{…}} mean the date and are allowed. */
   private static final String LOG4J_PATTERN = "\"[%d] %p %m (%c)%n\"";
 
   @Test

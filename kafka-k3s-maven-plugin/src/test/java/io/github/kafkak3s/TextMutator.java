@@ -4,9 +4,9 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * Changes texts that are built by lines and indentation: values become nasty ones, a line with all
- * that is indented below it is dropped, doubled, moved or taken from another text, a value becomes
- * a list or a map, characters are cut and put in anywhere.
+ * Mutates indentation-based text. It replaces values with unexpected values; drops, duplicates,
+ * moves or borrows indented blocks; turns values into lists or maps; and cuts or inserts
+ * characters.
  */
 public final class TextMutator {
   private static final int MOST_EDITS = 8;
@@ -16,10 +16,10 @@ public final class TextMutator {
   private final List<String> words;
 
   /**
-   * Makes a mutator.
+   * Creates a mutator.
    *
-   * @param donors texts that parts are taken from
-   * @param words what is written in place of values
+   * @param donors the texts to copy fragments from
+   * @param words the replacement values
    */
   public TextMutator(List<String> donors, List<String> words) {
     this.donors = donors.stream()
@@ -29,7 +29,7 @@ public final class TextMutator {
     this.words = List.copyOf(words);
   }
 
-  /** Returns a text with one or more changes. */
+  /** Returns the text with one or more mutations. */
   public String mutated(String text, Choices choices) {
     List<String> lines = new ArrayList<>(text.lines().toList());
     int edits = 1 + choices.below(MOST_EDITS);
@@ -60,7 +60,7 @@ public final class TextMutator {
         String deeper = "\n" + " ".repeat(indentation(line) + 2);
         String value = deeper + choices.of(List.of("-", "a:")) + value(line);
         lines.set(at, key(line) + value);
-        // One item of the list is one line again.
+        // Split the result so that each list element is a single line again.
         List<String> parts = lines.get(at).lines().toList();
         block(lines, at).clear();
         lines.addAll(at, parts);
@@ -74,7 +74,7 @@ public final class TextMutator {
     }
   }
 
-  /** Puts a block in, indented as the line that stands there. */
+  /** Inserts a block, re-indented to match the line at that position. */
   private static void insert(List<String> lines, int at, List<String> block) {
     if (block.isEmpty() || lines.size() + block.size() > MOST_LINES) {
       return;

@@ -12,17 +12,17 @@ import java.util.List;
 import java.util.regex.Pattern;
 
 /**
- * A YAML value that can be changed, and written again as a block or as JSON. The root is a list of
- * documents. Keys need not be unique, a text may be anything that is no YAML at all.
+ * A mutable YAML tree that can be written in block style or as JSON. The root is a list of
+ * documents. Keys may be duplicated, and scalars may contain invalid YAML.
  */
 final class Tree {
-  /** What a value is. */
+  /** The type of a tree node. */
   enum Kind {
     MAP,
     LIST,
-    /** As it is written: {@code 3}, {@code "a"}, {@code *a}. */
+    /** A raw scalar that is written verbatim, such as {@code 3}, {@code "a"} or {@code *a}. */
     WORD,
-    /** As it is meant. */
+    /** A string that is quoted or escaped when written. */
     TEXT
   }
 
@@ -39,7 +39,7 @@ final class Tree {
     this.kind = kind;
   }
 
-  /** Returns the documents of a text, as far as it can be read. */
+  /** Parses as many documents of a text as are readable. */
   static Tree parse(String text) {
     Tree documents = new Tree(Kind.LIST);
     YamlReader.readAll("", text, YamlLimits.MANIFESTS, new Findings())
@@ -66,21 +66,21 @@ final class Tree {
     return scalar.isPlain() ? word(scalar.text()) : text(scalar.text());
   }
 
-  /** Returns a value that is written just so. */
+  /** Creates a raw scalar that is written verbatim. */
   static Tree word(String word) {
     Tree tree = new Tree(Kind.WORD);
     tree.text = word;
     return tree;
   }
 
-  /** Returns a value of this text. */
+  /** Creates a string scalar. */
   static Tree text(String text) {
     Tree tree = new Tree(Kind.TEXT);
     tree.text = text;
     return tree;
   }
 
-  /** Returns a copy that shares nothing, anchors left out. */
+  /** Returns a deep copy without anchors. */
   Tree copy() {
     Tree copy = new Tree(kind);
     copy.key = key;
@@ -89,7 +89,7 @@ final class Tree {
     return copy;
   }
 
-  /** Becomes another value, and keeps its key. */
+  /** Replaces this node's value with another node's value, keeping the key. */
   void become(Tree other) {
     kind = other.kind;
     anchor = other.anchor;
@@ -97,12 +97,12 @@ final class Tree {
     children = other.children;
   }
 
-  /** Tells whether it is a map or a list. */
+  /** Returns whether this node is a map or a list. */
   boolean isCollection() {
     return kind == Kind.MAP || kind == Kind.LIST;
   }
 
-  /** Returns how many values it is in all. */
+  /** Returns the number of nodes in this subtree. */
   int size() {
     int size = 1;
     for (Tree child : children) {
@@ -111,7 +111,7 @@ final class Tree {
     return size;
   }
 
-  /** Returns the documents as a text of blocks. */
+  /** Returns the documents as block-style YAML. */
   String blocks() {
     StringBuilder out = new StringBuilder();
     for (Tree document : children) {
@@ -125,7 +125,7 @@ final class Tree {
     return out.toString();
   }
 
-  /** Returns the documents as JSON, more than one of them as a List of Kubernetes. */
+  /** Returns the documents as JSON. Multiple documents are wrapped in a Kubernetes List. */
   String json() {
     StringBuilder out = new StringBuilder();
     if (children.size() == 1) {
@@ -205,7 +205,7 @@ final class Tree {
     }
   }
 
-  /** Makes all plain words what they are in JSON. */
+  /** Returns a copy in which raw scalars that are not valid JSON become strings. */
   Tree forJson() {
     Tree copy = new Tree(kind);
     copy.key = key;

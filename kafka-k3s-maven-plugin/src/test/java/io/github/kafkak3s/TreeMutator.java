@@ -8,10 +8,10 @@ import java.util.Set;
 import java.util.TreeMap;
 
 /**
- * Changes manifests as trees, so that what comes of it can mostly be read and reaches the rules:
- * values become those that another manifest has in the same place, others or odd ones, what another
- * manifest says there is added, parts are dropped, doubled, swapped, moved, wrapped, named by an
- * anchor, or made large; texts of files inside of manifests are changed line by line.
+ * Mutates manifests as trees, so that most results still parse and reach the rules. It replaces
+ * values with unexpected values or values from other manifests, and adds fields from other
+ * manifests. It drops, duplicates, swaps, moves, wraps, aliases or enlarges subtrees. Files
+ * embedded in manifests are mutated line by line.
  */
 public final class TreeMutator {
   private static final int MOST_EDITS = 6;
@@ -61,7 +61,7 @@ public final class TreeMutator {
   private final TreeMap<String, List<Tree>> byKey = new TreeMap<>();
   private final TreeMap<String, List<Tree>> below = new TreeMap<>();
 
-  /** A value and the map or list that holds it. */
+  /** The position of a value in its parent map or list. */
   private record Spot(Tree parent, int index) {
     Tree value() {
       return parent.children.get(index);
@@ -69,11 +69,11 @@ public final class TreeMutator {
   }
 
   /**
-   * Makes a mutator.
+   * Creates a mutator.
    *
-   * @param donors manifests that parts are taken from
-   * @param texts changes texts of lines
-   * @param words what is written in place of values
+   * @param donors the manifests to copy fragments from
+   * @param texts the mutator for multi-line strings
+   * @param words the replacement values
    */
   TreeMutator(List<Tree> donors, TextMutator texts, List<String> words) {
     this.texts = texts;
@@ -95,7 +95,7 @@ public final class TreeMutator {
     }
   }
 
-  /** Changes a text's documents in one or more places. */
+  /** Applies one or more mutations to the documents. */
   void mutate(Tree documents, Choices choices) {
     int edits = 1 + choices.below(MOST_EDITS);
     for (int i = 0; i < edits; i++) {
@@ -152,7 +152,7 @@ public final class TreeMutator {
         value.key = isOdd ? oddKey(choices) : choices.of(List.copyOf(byKey.keySet()));
       }
       case 15 -> {
-        // What stands later may name it; else the alias is a fault.
+        // The alias is only valid if it comes after the anchor; otherwise it tests error handling.
         Tree other = choices.of(spots).value();
         value.anchor = "n";
         if (choices.below(2) == 0 && other.kind == Kind.MAP) {
@@ -182,7 +182,7 @@ public final class TreeMutator {
     }
   }
 
-  /** Returns what is hardly a key; a list or a map is none at all. */
+  /** Returns an unusual map key. */
   private String oddKey(Choices choices) {
     String word = choices.of(words);
     return word.isEmpty() || word.startsWith("&") || word.startsWith("|") ? "\"\"" : word;

@@ -33,8 +33,8 @@ public final class ExplainMojo extends AbstractClusterMojo {
   private String page;
 
   /**
-   * The affected pod, used in the page's commands. Default: a controller pod, such as {@code
-   * kafka-2}.
+   * The affected pod, used in the page's commands. Default: a controller pod, such as
+   * {@code kafka-2}.
    */
   @Parameter(property = "pod")
   private String pod;

@@ -32,8 +32,8 @@ final class FailsafeFlags {
   }
 
   /**
-   * Returns whether the POM overrides Failsafe's {@code argLine} without including the {@code
-   * argLine} property, and does not pass this plugin's system property in another way.
+   * Returns whether the POM overrides Failsafe's {@code argLine} without including the
+   * {@code argLine} property, and does not pass this plugin's system property in another way.
    */
   static boolean dropArguments(MavenProject project) {
     Plugin failsafe = project.getPlugin(FAILSAFE);

@@ -32,9 +32,9 @@ public final class InitMojo extends AbstractGoalMojo {
 
   /**
    * The name of the cluster and its namespace, using lower-case letters, digits and hyphens.
-   * Default: the project's artifactId, or the directory name if there is no project, or {@code
-   * kafka} if that name is invalid. With {@code kafka-k3s.manifests}, selects the cluster to import
-   * if there are several, for example {@code prod/kafka}.
+   * Default: the project's artifactId, or the directory name if there is no project, or
+   * {@code kafka} if that name is invalid. With {@code kafka-k3s.manifests}, selects the cluster to
+   * import if there are several, for example {@code prod/kafka}.
    */
   @Parameter(property = "kafka-k3s.name")
   private String name;

@@ -42,8 +42,8 @@ record PomConfiguration(MavenProject project, String pluginKey) {
   }
 
   /**
-   * Returns whether the POM declares the plugin, in the build section or in {@code
-   * pluginManagement}.
+   * Returns whether the POM declares the plugin, in the build section or in
+   * {@code pluginManagement}.
    */
   boolean isDeclared() {
     return plugin().isPresent();

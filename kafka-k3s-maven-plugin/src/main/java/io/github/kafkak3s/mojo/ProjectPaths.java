@@ -28,8 +28,8 @@ record ProjectPaths(Path root, Path base) {
 
   /**
    * Returns the path from the Git checkout root to the project. The checkout root is the nearest
-   * directory that contains {@code .git}, which is a file in a worktree. Falls back to {@link
-   * #prefix} outside a checkout.
+   * directory that contains {@code .git}, which is a file in a worktree. Falls back to
+   * {@link #prefix} outside a checkout.
    */
   String checkoutPrefix() {
     for (Path each = base; each != null; each = each.getParent()) {

@@ -22,8 +22,8 @@ import org.eclipse.aether.RepositorySystem;
  * manifests compiled from kafka.yaml, or from any directory of manifests. Then runs a rolling
  * update and injects failures while clients produce and consume, and compares the results with the
  * availability proof. Fails if a guarantee does not hold. Does not require Docker, Kubernetes or
- * root. Takes minutes, so it has no default phase. Does not require a Maven project if {@code
- * manifests} is set.
+ * root. Takes minutes, so it has no default phase. Does not require a Maven project if
+ * {@code manifests} is set.
  */
 @Mojo(name = "rehearse", requiresProject = false, threadSafe = true)
 public final class RehearseMojo extends AbstractLintMojo {

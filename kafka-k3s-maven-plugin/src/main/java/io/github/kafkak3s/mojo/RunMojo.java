@@ -10,9 +10,9 @@ import org.apache.maven.plugins.annotations.Mojo;
 
 /**
  * Runs the kafka.yaml cluster locally in the foreground until you press Enter or Ctrl-C. In a
- * multi-module build, uses the only module that has a kafka.yaml. Clients connect with {@code
- * target/kafka-k3s/run/client.properties}. All records are deleted afterwards. Does not require a
- * Maven project if kafka.yaml is in the current directory.
+ * multi-module build, uses the only module that has a kafka.yaml. Clients connect with
+ * {@code target/kafka-k3s/run/client.properties}. All records are deleted afterwards. Does not
+ * require a Maven project if kafka.yaml is in the current directory.
  */
 @Mojo(name = "run", requiresProject = false, threadSafe = true)
 public final class RunMojo extends AbstractLocalMojo {

@@ -13,9 +13,9 @@ import org.apache.maven.plugins.annotations.Parameter;
 /**
  * Starts the kafka.yaml cluster locally for this module's integration tests. The brokers have the
  * same node ids, settings and listeners as in production, but use small heaps and free ports. Tests
- * get the addresses from the system property {@code kafka-k3s.bootstrapServers} or from {@code
- * target/kafka-k3s/local/client.properties}. The brokers run until {@code stop}, until the module
- * fails, or until the build ends.
+ * get the addresses from the system property {@code kafka-k3s.bootstrapServers} or from
+ * {@code target/kafka-k3s/local/client.properties}. The brokers run until {@code stop}, until the
+ * module fails, or until the build ends.
  */
 @Mojo(name = "start", defaultPhase = LifecyclePhase.PRE_INTEGRATION_TEST, threadSafe = true)
 public final class StartMojo extends AbstractLocalMojo {

@@ -32,8 +32,8 @@ import org.apache.maven.plugins.annotations.Parameter;
 @Mojo(name = "status", requiresProject = false, threadSafe = true)
 public final class StatusMojo extends AbstractGoalMojo {
   /**
-   * The directory that contains the committed manifests, relative to the project. Default: {@code
-   * deploy}.
+   * The directory that contains the committed manifests, relative to the project. Default:
+   * {@code deploy}.
    */
   @Parameter(property = "kafka-k3s.outputDirectory")
   private File outputDirectory;

@@ -22,8 +22,8 @@ record TestProperties(Properties properties, String cluster) {
   static final String ARG_LINE = "argLine";
 
   /**
-   * Returns the name of the property with the first listener's bootstrap servers. Append {@code
-   * .<listener>} for a specific listener.
+   * Returns the name of the property with the first listener's bootstrap servers. Append
+   * {@code .<listener>} for a specific listener.
    */
   String name() {
     return prefix() + "bootstrapServers";

@@ -167,8 +167,8 @@ final class Drill implements BeforeAllCallback, AfterAllCallback {
   }
 
   /**
-   * Skips the test if an earlier scenario failed. Call this before using the cluster outside {@link
-   * #play}.
+   * Skips the test if an earlier scenario failed. Call this before using the cluster outside
+   * {@link #play}.
    */
   void skipAfterFailure() {
     assumeFalse(hasFailed, "an earlier test on this cluster has failed");
@@ -203,8 +203,8 @@ final class Drill implements BeforeAllCallback, AfterAllCallback {
   }
 
   /**
-   * Generates and applies the manifests without waiting for the rollout. Returns the {@code
-   * generate} log.
+   * Generates and applies the manifests without waiting for the rollout. Returns the
+   * {@code generate} log.
    */
   String deploy(String... options) {
     String log = project.mvn("generate", options);

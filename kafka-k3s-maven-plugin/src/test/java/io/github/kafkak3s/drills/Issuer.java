@@ -12,8 +12,8 @@ import java.util.Optional;
 import javax.security.auth.x500.X500Principal;
 
 /**
- * Simulates a certificate issuer that writes short-lived certificates to the Secret {@code
- * kafka-tls}.
+ * Simulates a certificate issuer that writes short-lived certificates to the Secret
+ * {@code kafka-tls}.
  */
 final class Issuer {
   static final Duration LIFETIME = Duration.ofMinutes(Long.getLong("kafka-k3s.drills.lifetime", 3));

@@ -291,8 +291,8 @@ final class KafkaYamlComposer {
   }
 
   /**
-   * Returns the listener's name if it is valid in kafka.yaml and not reserved, or else {@code
-   * CLIENT_<port>}.
+   * Returns the listener's name if it is valid in kafka.yaml and not reserved, or else
+   * {@code CLIENT_<port>}.
    */
   private static String name(ForeignListener listener) {
     String name = listener.name().toUpperCase(Locale.ROOT).replaceAll("[^A-Z0-9]+", "_");

@@ -47,8 +47,8 @@ final class ReadFields {
   }
 
   /**
-   * Returns the shortest paths that cover all unread fields, for example {@code
-   * listeners[external].configuration}.
+   * Returns the shortest paths that cover all unread fields, for example
+   * {@code listeners[external].configuration}.
    */
   List<String> unread(YamlNode root) {
     List<String> paths = new ArrayList<>();

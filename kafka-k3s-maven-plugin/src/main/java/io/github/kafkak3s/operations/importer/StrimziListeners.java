@@ -66,8 +66,8 @@ final class StrimziListeners {
   }
 
   /**
-   * Returns the Secret with a listener's own certificate, if it uses the standard keys {@code
-   * tls.crt} and {@code tls.key}.
+   * Returns the Secret with a listener's own certificate, if it uses the standard keys
+   * {@code tls.crt} and {@code tls.key}.
    */
   private String certificate(YamlNode listener) {
     YamlNode own = listener.at("configuration", "brokerCertChainAndKey");

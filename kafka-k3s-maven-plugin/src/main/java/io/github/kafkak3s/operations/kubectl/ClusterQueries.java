@@ -38,9 +38,9 @@ public interface ClusterQueries {
   QueryResult log(String pod, String container, boolean isPrevious);
 
   /**
-   * Returns Kafka's quorum state, partitions and dynamic settings, in the output formats of {@code
-   * kafka-metadata-quorum describe --status}, {@code kafka-topics --describe} and {@code
-   * kafka-configs --describe --entity-type brokers}.
+   * Returns Kafka's quorum state, partitions and dynamic settings, in the output formats of
+   * {@code kafka-metadata-quorum describe --status}, {@code kafka-topics --describe} and
+   * {@code kafka-configs --describe --entity-type brokers}.
    */
   QueryResult kafka(ToolPod pod);
 

@@ -6,8 +6,8 @@ import java.util.Optional;
 import java.util.regex.Pattern;
 
 /**
- * The state of one certificate in a pod that reloads certificates, as written by {@code
- * node.CertificateFiles}.
+ * The state of one certificate in a pod that reloads certificates, as written by
+ * {@code node.CertificateFiles}.
  *
  * @param since when the pod loaded or rejected the mounted files
  * @param directory the mount path of the Secret

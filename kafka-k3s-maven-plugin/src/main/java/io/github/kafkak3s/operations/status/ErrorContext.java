@@ -35,8 +35,8 @@ record ErrorContext(StatusContext context, PodState pod, String container) {
   }
 
   /**
-   * Returns the known problem that matches an error message, using {@code otherwise} for the {@code
-   * message} placeholder.
+   * Returns the known problem that matches an error message, using {@code otherwise} for the
+   * {@code message} placeholder.
    */
   Optional<Problem> explain(String source, String message, String otherwise) {
     return KnownError.in(

@@ -1,19 +1,19 @@
-# Problems that a state of the cluster shows, by the class that finds them. errors.yaml has those that a message
-# shows, and explains the words in braces; {apply} is the command that applies the committed manifests,
-# {class} says how to correct the storage class.
+# Message templates for problems that are detected from the cluster state, grouped by the class that detects them.
+# Problems that are detected from an error message are in errors.yaml, which also documents the {placeholders}.
+# {apply} is the command that applies the committed manifests. {class} explains how to correct the storage class.
 #
-# error, warning or info: the cause. It is the first key. info is for what ends by itself
-# happens: the effect, as the rest of a sentence that begins with the pods
-# help: the remedy. A command that deletes or restarts pods is a value, which PodDeletion writes
-# rule: the rule that finds the cause at build time
+# error, warning or info: the cause; must be the first key. Use info for problems that resolve by themselves
+# happens: the effect, as a sentence fragment that follows the pod names
+# help: the suggested fix. Commands that delete or restart pods must be passed as values from PodDeletion
+# rule: the rule that detects the cause at build time
 #
-# $1 to $9 are the values that the class passes.
+# $1 to $9 are replaced with the values that the class passes.
 
 # KafkaProblems
 missing voters:
   error: The quorum has $1 voters, but the manifests do not have $2
   happens: cannot elect a leader without a majority
-  help: 'revert the commit that removed them, and apply it: their claims are still there'
+  help: 'revert the commit that removed them, and apply it: their PVCs still exist'
   rule: KK9504
 lost disks:
   error: '$1 of $2 controllers have lost their disks: the quorum cannot elect a leader, and waiting does not change
@@ -28,15 +28,15 @@ read-only:
   error: 'Partitions reject writes with acks=all, because they have fewer in-sync replicas than min.insync.replicas: $1'
   help: 'bring back the brokers with their replicas: $2'
 growing:
-  info: 'The cluster is growing: $1 of $2 controllers vote, $3 of $4 partitions have a single replica'
-  happens: are ready when they vote
+  info: 'The cluster is scaling up: $1 of $2 controllers are voters, $3 of $4 partitions have a single replica'
+  happens: will be ready after joining the quorum
   help: 'wait until it is done: {kubectl} rollout status deployment/$5'
 replica on a removed node:
   warning: $1 have a replica on node $2, which was removed
   help: move it to another broker with kafka-reassign-partitions
   rule: KK9505
 out of sync:
-  info: $1 copies $2
+  info: $1 is catching up on $2
   help: 'wait. If the number does not fall, read its log: {kubectl} logs $1'
 no majority:
   error: 'The controller quorum has no majority: $1 of $2 controllers are ready'
@@ -54,7 +54,7 @@ cannot join:
   error: 'Kafka exits: it cannot join the quorum'
   help: read the logs of the controllers
 corrected Secret:
-  info: 'The Secret is right by now: its files work in a pod that runs'
+  info: 'The Secret has been fixed: its files work in a running pod'
   help: wait up to five minutes for the next start, or $1
 killed:
   error: Container $1 was killed (exit code 137), but not by Kubernetes
@@ -78,7 +78,7 @@ Kafka starts:
   help: 'wait: after a crash, a broker first recovers its logs. Follow its log with {kubectl} logs -f $1'
 not probed:
   info: Kafka has started, but the kubelet has not probed it yet
-  help: 'wait some seconds, or read the events: {kubectl} describe pod $1'
+  help: 'wait a few seconds, or read the events: {kubectl} describe pod $1'
 failing probe:
   error: Kafka runs, but the readiness probe of its pod fails
   help: '{correct the patch of the probe | port and command of the probe}'
@@ -100,28 +100,28 @@ init container:
 
 # VolumeProblems
 lost claim:
-  error: 'The claim is Lost: its PersistentVolume does not exist any more'
+  error: 'The PVC is Lost: its PersistentVolume no longer exists'
   help: follow docs/replace-a-disk.md
   rule: KK9011
 deleted claim:
-  error: The claim was deleted while the pod uses it
+  error: The PVC was deleted while the pod is using it
   help: if its volume is still there and has records that you need, set it to Retain at once (docs/taking-over-disks.md,
     step 2). For a new pod with an empty disk, $1
 unknown class:
   error: Storage class $1 does not exist$2
-  help: 'install it, or {class}. Before you apply, delete what keeps
-    the wrong class; it holds no data: $3'
+  help: 'install it, or {class}. Before you apply, delete the objects
+    with the wrong class; they hold no data: $3'
   rule: KK1002
 no class:
-  error: The claims have no storageClassName, and the cluster has no default storage class
-  help: '{class}. Before you apply, delete what has no class; it
-    holds no data: $1'
+  error: The PVCs have no storageClassName, and the cluster has no default storage class
+  help: '{class}. Before you apply, delete the objects without a class;
+    they hold no data: $1'
   rule: KK6001
 failing provisioner:
   error: The provisioner of storage class $1 fails
   help: read its log$2
 provisioning:
-  info: The provisioner of storage class $1 creates the volume
+  info: The provisioner of storage class $1 is creating the volume
   help: wait; if this takes longer than two minutes, read its log$2
 hanging provisioner:
   error: 'No PersistentVolume was provisioned: the provisioner $1 does not respond'
@@ -163,12 +163,12 @@ scheduling gate:
   help: remove spec.schedulingGates of the pod, or check the controller that set it
 new pod:
   info: The pod waits for the scheduler
-  help: wait some seconds
+  help: wait a few seconds
 
 # StartProblems
 waits for a volume:
   error: 'The pod waits for a volume, probably because of a missing object: $1'
-  help: run {kubectl} get secret $2, and create what is missing
+  help: run {kubectl} get secret $2, and create the missing Secrets
   rule: KK1002
 pod starts:
   info: 'The pod is starting: volumes, network and images are being prepared'
@@ -203,13 +203,13 @@ CPU limit:
   happens: cannot respond in time
   help: '{correct resources.limits.cpu of the node pool | limits.cpu}. Kafka needs no CPU limit'
 busy nodes:
-  warning: Kafka has too little processor time on $1
+  warning: Kafka gets too little CPU time on $1
   happens: cannot respond in time
-  help: 'stop or move what else runs there: kubectl top pods -A --sort-by=cpu, and top on the node'
+  help: 'stop or move other workloads on the node: kubectl top pods -A --sort-by=cpu, and top on the node'
 
 # NetworkProblems
 no endpoints:
-  error: 'Service $1 has no endpoints: its selector matches no pod of Kafka'
+  error: 'Service $1 has no endpoints: its selector matches no Kafka pod'
   help: run {apply}; if the selector has a label that is not committed, remove it with {kubectl} edit service $1
 no external IP:
   error: LoadBalancer Service $1 has no external IP
@@ -230,7 +230,7 @@ unreachable:
 # FinalizerProblems
 finalizer:
   error: '$1 $2 is stuck in Terminating: the finalizer $3 holds it'
-  happens: has stopped, and comes back when that is removed
+  happens: has stopped, and restarts when the finalizer is removed
   help: 'repair the program that should remove the finalizer, or remove it yourself$4: {kubectl} patch $5 $2 -p
     ''{"metadata":{"$deleteFromPrimitiveList/finalizers":["$3"]}}'''
 
@@ -244,7 +244,7 @@ too few pods:
 
 # MissingObjectProblems
 exists by now:
-  info: $1 $2 exists by now, but was missing
+  info: $1 $2 was missing, but exists now
   help: 'wait: Kubernetes tries again within two minutes'
 not base64:
   error: $1 $2 does not exist
@@ -288,7 +288,7 @@ retrying Job:
   warning: 'Job $1 is retrying: $2'
   help: 'read the log: {kubectl} logs job/$1'
 reverted Job:
-  error: 'Job $1 did not run again after the revert: topics and users are those of Job $2'
+  error: 'Job $1 did not run again after the revert: topics and users still match Job $2'
   help: 'delete the Job and apply it again: {kubectl} delete job $1; {apply}'
 
 # CoreDnsPods
@@ -313,7 +313,7 @@ rejected manifests:
 immutable field:
   warning: 'kubectl apply cannot change an immutable field: $1'
   help: 'revert the change in Git; or delete the StatefulSet without its pods, and apply it again: {kubectl} delete
-    statefulset $2 --cascade=orphan; {apply}. Existing claims keep their size and class'
+    statefulset $2 --cascade=orphan; {apply}. Existing PVCs keep their size and class'
   rule: KK9501
 changed by hand:
   warning: 'The cluster was changed by hand: $1'
@@ -325,19 +325,19 @@ drift with GitOps:
   warning: 'The cluster differs from the committed manifests: $1'
   help: check that this checkout is up to date (git pull), and $2
 other ConfigMap:
-  error: $1 in the cluster is not the committed one
+  error: $1 in the cluster differs from the committed version
   happens: may not start with it after a restart
-  help: 'restart no pod before you have applied it again: $2'
+  help: 'apply it again before you restart any pod: $2'
 
 # CertificateProblems
 refused certificate:
   error: 'Kafka refuses the certificate in Secret $1: $2'
-  happens: must keep the earlier one, which $3
-  help: 'correct the Secret (docs/security.md, "Renewal"), and delete no pod before: a new one has no earlier
-    certificate. {refresh}'
+  happens: must keep the previous certificate, which $3
+  help: 'correct the Secret (docs/security.md, "Renewal"), and do not delete any pod until then: a new pod
+    has no previous certificate. {refresh}'
   rule: KK5020
 older certificate:
-  warning: Kafka uses an older certificate than its Secret has
+  warning: Kafka uses an older certificate than the one in its Secret
   happens: started before it was renewed
   help: 'restart the pods before the older one expires: {restart}'
   rule: KK5020

@@ -1,19 +1,27 @@
-# Known error messages by who writes them, the most specific first.
+# Known error messages, grouped by the component that produces them. The first matching entry wins, so the most
+# specific entries come first.
 #
-# sign: what the message holds, a regular expression
-# what: the cause, by default the message itself; $1 is the first group of the sign that matched
-# help: the remedy
-# rule: the rule that finds the cause at build time
-# passes: whether it passes by itself while Kafka starts
+# sign: a regular expression to search for in the message
+# what: the cause; defaults to the message itself. $1 is the first group of the expression that matched
+# help: the suggested fix
+# rule: the rule that detects the cause at build time
+# passes: whether the error is transient while Kafka starts
 #
-# Words in braces depend on the cluster and the pod (ErrorContext): {kubectl} is the command with the namespace,
-# {correct A | B} says how to correct the field A of kafka.yaml, or B of other manifests; {edit A | B} is the
-# change A of kafka.yaml, or else B. {refresh} says when the pods have a corrected Secret.
+# Placeholders in braces depend on the cluster and the pod (see ErrorContext):
+#   {kubectl}        the kubectl command with the namespace
+#   {correct A | B}  how to correct field A in kafka.yaml, or field B in third-party manifests
+#   {edit A | B}     change A for kafka.yaml, or change B for third-party manifests
+#   {refresh}        when a corrected Secret reaches the pods
 #
-# No help deletes or restarts pods in its own words. These ask PodDeletion whether the cluster can spare them:
-# {delete} the pod, {wipe} the pod and its disk, an {unready} pod, {restart} all one by one, {renew EXPIRY}.
+# A help text must not spell out a command that deletes or restarts pods. Use these placeholders instead, which
+# PodDeletion checks for safety:
+#   {delete}         deletes the pod
+#   {wipe}           deletes the pod and its disk
+#   {unready}        deletes an unready pod
+#   {restart}        restarts all pods one by one
+#   {renew EXPIRY}   the steps after a certificate has expired
 
-api server:  # where it rejects pods
+api server:  # reasons for rejecting pods
 - sign: (?s)violates PodSecurity "([^":]+)[^"]*":\ (.*?\)(?=, )|.*)
   what: 'Pod Security "$1" of the namespace rejects the pods: $2'
   help: '{correct the patch that sets it | the securityContext}; or set another level for the namespace'
@@ -28,9 +36,9 @@ api server:  # where it rejects pods
 - sign: being terminated
   what: 'Namespace {namespace} is being deleted (Terminating): the API server rejects new objects in it'
   help: to keep the records, set the volumes to Retain at once (docs/taking-over-disks.md, step 2). Apply again
-    when the namespace is gone; what blocks its deletion is in kubectl get namespace {namespace} -o yaml
+    when the namespace is gone; to see what blocks its deletion, run kubectl get namespace {namespace} -o yaml
 - sign: pvc (\S+) is being deleted
-  what: The pod cannot be created before its old claim $1 is gone
+  what: The pod cannot be created until its old PVC $1 is gone
   help: 'if it stays, look for its finalizers and for a pod that still uses it: {kubectl} describe pvc $1'
 - sign: failed calling webhook "([^"]+)"
   what: Admission webhook $1 does not respond, so the API server creates no pods
@@ -48,20 +56,20 @@ api server:  # where it rejects pods
 - sign: ''
   what: The API server rejects the pods
 
-node:  # its conditions and taints, and the messages of evicted pods
+node:  # node conditions and taints, and eviction messages
 - sign: DiskPressure|disk-pressure
   what: '{nodes with DiskPressure} too little free disk space or inodes (DiskPressure)'
   help: 'free 15 % of the disk there: df -h, df -i and du -xh -d 3 / | sort -h | tail show what fills it. If it is
-    Kafka''s records, follow docs/replace-a-disk.md, "If a disk is full". Evicted pods start again within some minutes'
+    Kafka''s records, follow docs/replace-a-disk.md, "If a disk is full". Evicted pods start again within a few minutes'
   rule: KK6002
 - sign: MemoryPressure|memory-pressure
   what: '{nodes with MemoryPressure} too little free memory (MemoryPressure)'
   help: stop other pods or programs there, and set memory requests to what the pods use. Evicted pods start again
-    within some minutes
+    within a few minutes
   rule: KK7016
 - sign: PIDPressure|pid-pressure
   what: '{nodes with PIDPressure} too many processes (PIDPressure)'
-  help: end some there. Evicted pods start again within some minutes
+  help: stop some processes there. Evicted pods start again within a few minutes
   rule: KK7016
 - sign: EmptyDir|ephemeral local storage usage
   what: 'The pod was evicted: it exceeded its limit of ephemeral storage'
@@ -106,8 +114,8 @@ scheduler:
   what: No node has enough free storage for the volumes of the pods
   help: free some, or use another storage class
 - sign: available persistent volumes to bind
-  what: No PersistentVolume is available for the claims
-  help: create one for each claim, or use a storage class with a provisioner, such as local-path
+  what: No PersistentVolume is available for the PVCs
+  help: create one for each PVC, or use a storage class with a provisioner, such as local-path
   rule: KK6014
 - sign: untolerated taint(?:\(s\))? ?\{?([^}]*)
   what: 'The pods do not tolerate the taint of the nodes: $1'
@@ -128,7 +136,7 @@ scheduler:
 - sign: ''
   what: No node can run the pods
 
-kubelet:  # events of a pod with their reason, and why a container is not created
+kubelet:  # pod events, prefixed with their reason, and container creation errors
 - sign: ^(FailedCreatePodSandBox|NetworkNotReady)
   what: '{Node} cannot set up the pod network'
   help: read the log of K3s on the node (journalctl -u k3s -u k3s-agent), and restart K3s there
@@ -145,7 +153,7 @@ kubelet:  # events of a pod with their reason, and why a container is not create
   help: 'check the pods of the storage driver on that node: kubectl get pods -A --field-selector spec.nodeName={node}'
 - sign: failed to reserve container name
   what: 'Container {container} is still being created: an earlier attempt took too long, often on a slow disk'
-  help: wait some minutes; if it stays so, restart K3s on its node
+  help: wait a few minutes; if this persists, restart K3s on its node
 - sign: runAsNonRoot
   what: runAsNonRoot is set, but the image runs as root or as a user without a numeric id
   help: set runAsUser to the numeric id of the image's user
@@ -158,7 +166,7 @@ kubelet:  # events of a pod with their reason, and why a container is not create
   what: Container {container} cannot start
   help: '{correct the patch that sets it | command and mounts}'
 
-registry:  # the message of an unreachable one may contain "not found"
+registry:  # order matters: the message for an unreachable registry may contain "not found"
 - sign: ^FailedToRetrieveImagePullSecret.*\(([^,)]+)
   what: The imagePullSecret for image {image} does not exist
   help: run {kubectl} create secret docker-registry $1 --docker-server=… --docker-username=… --docker-password=…
@@ -211,10 +219,10 @@ kafka:  # Kafka, its JVM and start scripts
   what: The disks belong to different clusters (INCONSISTENT_CLUSTER_ID)
   help: compare cluster.id in meta.properties of each disk, and replace the disk that differs
   rule: KK2112
-# A quorum with kraft.version 1 knows its voters by node id and disk.
+# With kraft.version 1, a voter is identified by its node id and directory id.
 - sign: ReplicaKey\(id=(\d+),.*doesn't match the local key \(OptionalInt\[\1\]
-  what: 'The controller has another disk than the quorum expects: its old disk is lost'
-  help: follow docs/replace-a-disk.md. Do not format another disk before
+  what: 'The controller has a different disk than the quorum expects: its old disk is lost'
+  help: follow docs/replace-a-disk.md. Do not format another disk until then
 - sign: doesn't match the local key|another broker is registered|DuplicateBrokerRegistration|DUPLICATE_BROKER_REGISTRATION
   what: Several Kafka nodes have the same node id
   help: set a unique node.id for each pod; kafka.yaml does this by itself
@@ -223,15 +231,15 @@ kafka:  # Kafka, its JVM and start scripts
   what: 'The disk belongs to another Kafka node: the node ids of the pods have changed'
   help: restore the node id that each disk has in meta.properties
   rule: KK9503
-# The program that asks the other controllers: EmptyDisk.
+# Printed by EmptyDisk, which queries the other controllers before it formats a disk.
 - sign: '(\S+ (?:has an empty disk|may format its disk|cannot form a new cluster).*)'
   what: '$1'
   help: 'bring back the controllers that do not run, with their disks; if these are lost, follow docs/replace-a-disk.md'
-# With Kafka 3.9 and 4.0, and in manifests that an older plugin has generated.
+# Occurs with Kafka 3.9 and 4.0, and with manifests from older plugin versions.
 - sign: has an empty metadata disk
   what: 'The controller''s disk is empty. With bootstrap: false, an empty disk is not formatted'
   help: 'run generate, commit and apply: controllers of Kafka 4.1 and later then replace their disks by themselves. With
-    Kafka 3.9 and 4.0 add reformat: [{pod}] to kafka.yaml before, if the other controllers are healthy
+    Kafka 3.9 and 4.0 add reformat: [{pod}] to kafka.yaml first, if the other controllers are healthy
     (docs/replace-a-disk.md)'
 - sign: 'has a disk with records of another installation: (\S+)\. '
   what: 'The disk holds records of another installation: $1'
@@ -246,7 +254,7 @@ kafka:  # Kafka, its JVM and start scripts
   help: &full 'lower the retention of topics, then free some space on {node} so that Kafka can start and delete old
     records (docs/replace-a-disk.md, "If a disk is full"). Never delete Kafka''s files by hand'
   rule: KK6002
-# Kafka maps its index files into memory, and cannot extend them on a full disk.
+# Kafka memory-maps its index files and cannot extend them on a full disk.
 - sign: unsafe memory access operation
   what: The disk is full or has failed
   help: *full
@@ -269,7 +277,7 @@ kafka:  # Kafka, its JVM and start scripts
   help: *heap
   rule: KK7010
 - sign: exec format error
-  what: The image was built for another CPU architecture than the node has
+  what: The image was built for a different CPU architecture than the node's
   help: use an image for the architecture of the node, or select other nodes with nodeSelector
   rule: KK4014
 - sign: CLUSTER_ID( is required|\] FAILED)
@@ -278,9 +286,9 @@ kafka:  # Kafka, its JVM and start scripts
   rule: KK4002
 - sign: '(?:^|: )Path (\S+) does not exist'
   what: 'The configuration is newer than the pod, which does not mount $1'
-  help: for a new pod with what the configuration needs, {delete}
+  help: to get a new pod that mounts it, {delete}
 - sign: 'JwtValidator .* on configure\(\): (java|org\.jose4j)|initializing the VerificationKeyResolver'
-  what: The provider of tokens does not respond, and Kafka fetches its keys at startup
+  what: The OAuth provider does not respond, and Kafka fetches its keys at startup
   help: start the provider again, then the pods start by themselves. Its URL is the option
     sasl.oauthbearer.jwks.endpoint.url
 - sign: Failed to acquire lock
@@ -319,8 +327,8 @@ kafka:  # Kafka, its JVM and start scripts
   help: compare the clocks of the nodes
   rule: KK5020
 - sign: PKIX path building failed|does not chain with any of the trust anchors
-  what: The certificate of Kafka is signed by another authority than that in ca.crt
-  help: restore the Secret with the former authority; another one takes three changes (docs/security.md, "Another authority").
+  what: The certificate of Kafka is not signed by the CA in ca.crt
+  help: restore the Secret with the previous CA; rotating the CA takes three steps (docs/security.md, "Another authority").
     If a pod stays unready then, {unready}
 - sign: No (?:subject alternative DNS )?name matching (\S+)
   what: The certificate of Kafka does not have the host name $1
@@ -329,21 +337,21 @@ kafka:  # Kafka, its JVM and start scripts
   what: A certificate has expired, or the clock of a node is wrong
   help: compare the clocks of the nodes. If they are right, renew it (docs/security.md, "Renewal")
   rule: KK5020
-# A broker tells a client no more than the alert; the client is status, with the files and options of the broker.
+# A client only receives the TLS alert. Here the client is the status goal, using the broker's files and settings.
 - sign: 'CertificateVerify|alert: (decrypt_error|handshake_failure)'
   what: 'The Secret is half renewed: its private key does not belong to its certificate'
-  help: 'replace certificate and key together (docs/security.md, "Renewal"), and restart no pod before: Kafka does not
-    start with this pair. {refresh}'
+  help: 'replace certificate and key together (docs/security.md, "Renewal"), and do not restart any pod until then:
+    Kafka does not start with this pair. {refresh}'
   rule: KK5019
 - sign: SSL ?[Hh]andshake|SslAuthentication
   what: The Kafka nodes reject each other's certificate
-  help: check whether it has expired, has the host names of all pods, and is signed by the authority in
+  help: check whether it has expired, has the host names of all pods, and is signed by the CA in
     ca.crt (docs/security.md, "Renewal")
 - sign: '[Kk]ey ?[Ss]tore|[Tt]rust ?[Ss]tore|[Pp]rivate key|PEM |[Cc]ertificate'
   help: 'check certificate, key and password in the Secret that the pod mounts{secret keys}. {refresh}'
   rule: KK5019
 - sign: SaslAuthentication|Authentication failed|ClusterAuthorization|not authorized
-  what: The other Kafka nodes reject the credentials of this one
+  what: The other Kafka nodes reject this node's credentials
   help: set the same users and passwords for all nodes, then {restart}
   rule: KK8012
 - sign: UnknownHostException|No resolvable bootstrap|DNS resolution failed|Temporary failure in name resolution|Couldn't resolve
@@ -378,15 +386,15 @@ kafka:  # Kafka, its JVM and start scripts
   help: *option
   rule: KK3009
 
-authorizer:  # the lines of kafka.authorizer.logger. The principal of a certificate begins with CN=
+authorizer:  # lines from kafka.authorizer.logger; a certificate principal starts with CN=
 - sign: Principal = User:(?:CN=)?(.+) is Denied operation = (\S+) .* resource = (\w+):\w+:(.+) for request.*permissionType=DENY
   what: 'An ACL denies user $1 the operation $2 on $3 $4'
   help: 'correct the client, or {edit remove the entry with type: deny from users.$1.acls | remove the ACL with kafka-acls}'
 - sign: Principal = User:(?:CN=)?(.+) is Denied .* resource = Group:\w+:(.+) for request
-  what: 'A client is not authorized: no ACL allows user $1 the group $2'
+  what: 'A client is not authorized: no ACL allows user $1 to use the group $2'
   help: 'correct group.id of the client, or {edit add $2 to users.$1.groups | allow it with kafka-acls}'
 - sign: Principal = User:(?:CN=)?(.+) is Denied .* resource = TransactionalId:\w+:(.+) for request
-  what: 'A client is not authorized: no ACL allows user $1 the transactional id $2'
+  what: 'A client is not authorized: no ACL allows user $1 to use the transactional id $2'
   help: 'correct transactional.id of the client, or {edit add $2 to users.$1.transactions | allow it with kafka-acls}'
 - sign: Principal = User:(?:CN=)?(.+) is Denied operation = WRITE .* resource = Topic:\w+:(.+) for request
   what: 'A client is not authorized: no ACL allows user $1 to write the topic $2'
@@ -394,9 +402,9 @@ authorizer:  # the lines of kafka.authorizer.logger. The principal of a certific
 - sign: Principal = User:(?:CN=)?(.+) is Denied operation = READ .* resource = Topic:\w+:(.+) for request
   what: 'A client is not authorized: no ACL allows user $1 to read the topic $2'
   help: 'correct the topic of the client, or {edit add $2 to users.$1.reads | allow it with kafka-acls}'
-# Producers and consumers both ask for the metadata first.
+# Both producers and consumers request topic metadata first.
 - sign: Principal = User:(?:CN=)?(.+) is Denied operation = DESCRIBE .* resource = Topic:\w+:(.+) for request
-  what: 'A client is not authorized: no ACL allows user $1 the topic $2'
+  what: 'A client is not authorized: no ACL allows user $1 to access the topic $2'
   help: 'correct the topic of the client, or {edit add $2 to users.$1.reads or users.$1.writes | allow it with kafka-acls}'
 - sign: Principal = User:(?:CN=)?(.+) is Denied operation = (\S+) .* resource = (\w+):\w+:(.+) for request
   what: 'A client is not authorized: no ACL allows user $1 the operation $2 on $3 $4'
@@ -404,7 +412,7 @@ authorizer:  # the lines of kafka.authorizer.logger. The principal of a certific
 - sign: ''
   what: A client is not authorized
   help: correct the client, or allow the operation with kafka-acls
-kubectl:  # the errors of a server that is busy name timeouts and certificates
+kubectl:  # order matters: errors from a busy server can mention timeouts and certificates
 - sign: (?i)context .*does not exist|no context exists
   help: name one of kubectl config get-contexts with -Dkafka-k3s.context
 - sign: (?i)config file .*permission denied
@@ -414,7 +422,7 @@ kubectl:  # the errors of a server that is busy name timeouts and certificates
 - sign: secrets ".*" not found
   help: run mvn kafka-k3s:secrets, which makes it and prints how to apply it
 - sign: (?i)secrets .*forbidden
-  help: ask for the right to get this Secret
+  help: ask for permission to get this Secret
 - sign: (?i)forbidden
   help: ask for the role view in this namespace; status also reads saved answers (-Dkafka-k3s.status)
 - sign: (?i)unauthorized|must be logged in|getting credentials|asked for the client to provide

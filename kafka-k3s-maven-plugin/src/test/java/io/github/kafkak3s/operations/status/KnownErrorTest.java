@@ -41,7 +41,7 @@ class KnownErrorTest {
       })
   void aProviderOfTokensIsDown(String message) {
     assertEquals(
-        "The provider of tokens does not respond, and Kafka fetches its keys at startup",
+        "The OAuth provider does not respond, and Kafka fetches its keys at startup",
         KnownError.in("kafka", message, word -> word).orElseThrow().what());
   }
 

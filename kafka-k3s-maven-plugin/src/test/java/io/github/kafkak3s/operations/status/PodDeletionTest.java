@@ -77,8 +77,8 @@ class PodDeletionTest {
   }
 
   /**
-   * Checks the help against the pod states and the other problems, without using {@code
-   * PodDeletion}.
+   * Checks the help against the pod states and the other problems, without using
+   * {@code PodDeletion}.
    */
   private void check(String name, CommittedManifests committed, ClusterQueries queries)
       throws Exception {

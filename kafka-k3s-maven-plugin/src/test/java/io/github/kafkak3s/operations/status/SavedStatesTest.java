@@ -18,9 +18,10 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 /**
- * Answers of a Kubernetes 1.34 with three nodes, in {@code status/saved}. Logs are shortened, and
- * objects have only the fields that matter. {@code committed} has the manifests of all states, and
- * that of a state the files that differ.
+ * Tests {@code status} on output saved from a three-node Kubernetes 1.34 cluster, in
+ * {@code status/saved}. Logs are shortened and objects are reduced to the relevant fields. The
+ * {@code committed} directory has the shared manifests, and each state's own {@code committed}
+ * directory overrides individual files.
  */
 class SavedStatesTest {
   private static final Path SAVED = CaseFiles.group("status").resolve("saved");
@@ -55,13 +56,13 @@ class SavedStatesTest {
 
   @ParameterizedTest
   @CsvSource(delimiter = '|', textBlock = """
-          acl-group-denied       | ERROR   | no ACL allows user ledger the group reports | add reports to users.ledger.groups
+          acl-group-denied       | ERROR   | no ACL allows user ledger to use the group reports | add reports to users.ledger.groups
           finalizer              | ERROR   | the finalizer backup.example.org/hold holds it | patch pod pay-2
           image-tag              | ERROR   | 4.3.1-hotfix cannot be pulled | Delete no other pod
           networkpolicy-clients  | ERROR   | NetworkPolicy pay blocks port 9095 | add {namespace: pay} to networkPolicy.clients
           provisioner-down       | ERROR   | the provisioner rancher.io/local-path | get deployment local-path-provisioner
           restart-without-leader | INFO    | Pods are terminating | wait
-          starved-2min           | WARNING | too little processor time | kubectl top pods
+          starved-2min           | WARNING | too little CPU time | kubectl top pods
           two-disks-lost         | ERROR   | 2 of 3 controllers have lost their disks | docs/replace-a-disk.md
           """)
   void theCauseComesFirst(String name, String severity, String what, String help) throws Exception {

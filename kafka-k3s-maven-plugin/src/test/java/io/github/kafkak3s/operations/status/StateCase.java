@@ -20,38 +20,37 @@ import java.util.TreeMap;
 import java.util.stream.Collectors;
 
 /**
- * A cluster as the API server shows it: a healthy one of a bundle, changed by a document of
- * {@code states.yaml}.
- *
+ * A simulated Kubernetes cluster. It starts as a healthy deployment of a bundle and is modified by
+ * a document from {@code states.yaml}, which has these keys:
  * <ul>
- *   <li>{@code at}: the affected pods; all of Kafka where it is absent
- *   <li>{@code format}, {@code kafka}: the status of that container, which is not ready
- *   <li>{@code unscheduled}: the message of the scheduler
- *   <li>{@code events}: maps of {@code reason}, {@code message}, {@code time} and, unless it is an
- *       affected pod, the object {@code of}: {@code StatefulSet/kafka}
- *   <li>{@code log}: the log of the container that is not ready
- *   <li>{@code bundle}: the committed manifests: a directory beside the states, or a golden bundle;
- *       {@code smallest} where it is absent
- *   <li>{@code changes}: merge patches by object; null deletes it. A path behind a blank replaces
- *       one value
- *   <li>{@code quorum}, {@code partitions}, {@code options}: the output of Kafka's tools
- *   <li>{@code cpu}: the numbers of Linux about the processor time of all pods
- *   <li>{@code elsewhere}: the pods and StatefulSets of other namespaces
- *   <li>{@code secrets}: the table of Secrets
- *   <li>{@code exec}: the error of {@code kubectl exec}
- *   <li>{@code unreachable}: the pods whose node does not respond to the API server
- *   <li>{@code denied}: the resource that the user may not list, {@code configmaps}
- *   <li>{@code dns}: the nodes of the CoreDNS pods
- *   <li>{@code pem}: the certificate in the pods, after what they say about it
- *   <li>{@code older}: the pods have older defaults, with which Kafka reads its certificate once
- *   <li>{@code certificate}: the status of the Certificate of cert-manager
+ * <li>{@code at}: the affected pods; defaults to all Kafka pods
+ * <li>{@code format}, {@code kafka}: the status of that container, which is not ready
+ * <li>{@code unscheduled}: the scheduler's message
+ * <li>{@code events}: maps with {@code reason}, {@code message} and {@code time}; {@code of} names
+ * another object than the affected pods, such as {@code StatefulSet/kafka}
+ * <li>{@code log}: the log of the unready container
+ * <li>{@code bundle}: the committed manifests, either a directory next to {@code states.yaml} or a
+ * golden bundle; defaults to {@code smallest}
+ * <li>{@code changes}: merge patches, keyed by object; null deletes the object, and a path after a
+ * space replaces a single value
+ * <li>{@code quorum}, {@code partitions}, {@code options}: the output of Kafka's tools
+ * <li>{@code cpu}: the Linux CPU statistics of all pods
+ * <li>{@code elsewhere}: the pods and StatefulSets in other namespaces
+ * <li>{@code secrets}: the table of Secrets
+ * <li>{@code exec}: the error from {@code kubectl exec}
+ * <li>{@code unreachable}: the pods whose Kubernetes node does not respond to the API server
+ * <li>{@code denied}: the resource that the user may not list, such as {@code configmaps}
+ * <li>{@code dns}: the Kubernetes nodes of the CoreDNS pods
+ * <li>{@code pem}: the pods' certificate, preceded by their certificate reload state
+ * <li>{@code older}: the pods use older defaults, where Kafka reads its certificate only at startup
+ * <li>{@code certificate}: the status of the cert-manager Certificate
  * </ul>
  */
 final class StateCase implements ClusterQueries {
   private static final String TIME = "2026-12-20T18:34:11Z";
   private static final String YOUNG = "2026-12-20T18:40:00Z";
 
-  /** What remains of a state after it has passed. */
+  /** The keys that still apply after the cluster has recovered from a state. */
   private static final Set<String> SIGNS = Set.of("at", "events", "log");
 
   private final List<YamlNode> states;
@@ -60,7 +59,7 @@ final class StateCase implements ClusterQueries {
   private final Map<String, Map<String, Object>> objects = new TreeMap<>();
   private final List<Object> events = new ArrayList<>();
 
-  /** Creates a cluster in which several states have come together. */
+  /** Creates a cluster that is in several states at once. */
   StateCase(CommittedManifests committed, YamlNode... states) {
     this(committed, false, List.of(states));
   }
@@ -95,12 +94,12 @@ final class StateCase implements ClusterQueries {
     states.forEach(this::change);
   }
 
-  /** Returns a healthy cluster that has been in a state: its events and logs are still there. */
+  /** Returns a cluster that has recovered from a state but still has its events and logs. */
   static StateCase after(CommittedManifests committed, YamlNode state) {
     return new StateCase(committed, true, List.of(state));
   }
 
-  /** Returns a value of the first state that has it; null for none. */
+  /** Returns a key's value from the first state that has it, or null. */
   private YamlNode at(String key) {
     return states.stream()
         .filter(state -> state.at(key) != null && (!isPast || SIGNS.contains(key)))
@@ -196,7 +195,7 @@ final class StateCase implements ClusterQueries {
     }
   }
 
-  /** Sets one value: {@code StatefulSet/kafka spec/replicas}. */
+  /** Sets a single value by path, such as {@code StatefulSet/kafka spec/replicas}. */
   @SuppressWarnings("unchecked")
   private static void set(Object tree, String[] path, int at, Object value) {
     boolean isLast = at == path.length - 1;
@@ -291,7 +290,7 @@ final class StateCase implements ClusterQueries {
     return (Map<String, Object>) YamlTrees.of(node);
   }
 
-  /** Merges as RFC 7386 says. */
+  /** Applies a JSON merge patch (RFC 7386). */
   @SuppressWarnings("unchecked")
   private static void merge(Map<String, Object> into, Map<String, Object> patch) {
     patch.forEach((key, value) -> {
@@ -443,7 +442,7 @@ final class StateCase implements ClusterQueries {
     return Status.of(committed, this, line -> {}).problems();
   }
 
-  /** Returns all messages about it. */
+  /** Returns the {@code status} messages for this cluster. */
   String text() throws ClusterUnreachableException {
     return text(text("state"), committed, this);
   }

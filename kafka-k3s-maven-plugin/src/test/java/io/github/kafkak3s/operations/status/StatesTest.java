@@ -18,9 +18,12 @@ import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
-/** The messages about healthy and broken clusters. */
+/** Tests the {@code status} messages for simulated healthy and broken clusters. */
 class StatesTest {
-  /** A pod that starts, pulls its image, stops, or copies partitions. */
+  /**
+   * Transient states: a pod that is starting, pulling its image, terminating or catching up on
+   * partitions.
+   */
   private static final List<String> HEALED_BY_TIME = List.of(
       "{at: [%1$s], kafka: {state: {running: {startedAt: '2026-12-20T18:44:00Z'}}}}",
       "{at: [%1$s], format: {state: {waiting: {reason: PodInitializing}}},"
@@ -41,12 +44,12 @@ class StatesTest {
           .append(new StateCase(committed(bundle.isEmpty() ? "smallest" : bundle), state).text())
           .append('\n');
     }
-    // The name of a provisioning Job ends with the hash of its content.
+    // Normalize the content hash in the names of provisioning Jobs.
     String text = messages.toString().replaceAll("-provision-[0-9a-f]+", "-provision-0");
     Golden.check(cases.resolve("messages.txt"), text);
   }
 
-  /** Each error is also reported while another pod does one of these. */
+  /** Each error must still be reported while another pod is in a transient state. */
   @Test
   void noInfoHidesAnError() throws Exception {
     CommittedManifests committed = committed("smallest");
@@ -84,7 +87,7 @@ class StatesTest {
     return !others.isEmpty() && found.containsAll(others);
   }
 
-  /** What {@code failOn=error} sees. */
+  /** Ensures that {@code failOn=error} catches every outage. */
   @Test
   void eachOutageIsAnError() throws Exception {
     Pattern outage =
@@ -95,7 +98,7 @@ class StatesTest {
     }
   }
 
-  /** Events and logs of a state are there for an hour. */
+  /** Events and logs remain for an hour after recovery, and must not be reported as problems. */
   @Test
   void noSignOutlivesItsCause() throws Exception {
     List<String> outlived = new ArrayList<>();
@@ -113,7 +116,7 @@ class StatesTest {
     return YamlNodes.all(Files.readString(CaseFiles.group("status").resolve("states.yaml")));
   }
 
-  /** Returns a directory beside the states, or a golden bundle. */
+  /** Loads the manifests from a directory next to {@code states.yaml}, or from a golden bundle. */
   static CommittedManifests committed(String name) throws Exception {
     Path own = CaseFiles.group("status").resolve(name);
     Path deploy = switch (name) {

@@ -8,7 +8,7 @@ import io.github.kafkak3s.core.yaml.YamlNode;
 import io.github.kafkak3s.core.yaml.YamlReader;
 import java.util.List;
 
-/** YAML of tests. */
+/** Parses YAML in tests. */
 final class YamlNodes {
   private YamlNodes() {}
 
