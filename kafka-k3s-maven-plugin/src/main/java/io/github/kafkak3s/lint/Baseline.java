@@ -18,16 +18,19 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /**
- * Known findings, to be fixed later: a text file of one line each, its fingerprint first. Several
- * lints, such as those of the modules of a build, may share a file: each replaces its own lines
- * only. Remembers which findings still exist.
+ * A baseline of known findings to fix later. The file has one line per finding, starting with its
+ * fingerprint. Several lint executions, such as the modules of a build, may share a file; each
+ * replaces only its own lines. Tracks which entries still match a finding.
  */
 public final class Baseline {
   private static final String HEADER =
       "# Findings to be worked off: fingerprint, lint, rule, object, place in the object."
           + " A line that matches nothing any more is reported.\n";
 
-  /** Lines of earlier versions do not say which lint they are of. */
+  /**
+   * Matches a baseline line. The lint execution is optional because older versions did not write
+   * it.
+   */
   private static final Pattern LINE =
       Pattern.compile("([0-9a-f]{32})(?: (.*?/)(?= KK[0-9]{4} ))?(.*)");
 
@@ -40,16 +43,16 @@ public final class Baseline {
     this.file = file;
   }
 
-  /** Returns a baseline that holds nothing. */
+  /** Returns an empty baseline. */
   public static Baseline none() {
     return new Baseline("");
   }
 
   /**
-   * Reads a baseline; other lines are skipped.
+   * Parses a baseline, skipping lines that are not entries.
    *
-   * @param file how the user knows it
-   * @param lint which lint reads it: a path with {@code /} at its end
+   * @param file the file name to show in messages
+   * @param lint the ID of the lint execution: a path that ends with {@code /}
    */
   public static Baseline parse(String file, String text, String lint) {
     Baseline baseline = new Baseline(file);
@@ -68,7 +71,7 @@ public final class Baseline {
     return baseline;
   }
 
-  /** Returns whether what follows a fingerprint names a rule that reports nothing any more. */
+  /** Returns whether the text after a fingerprint names a retired rule. */
   private static boolean isRetired(String text) {
     return RuleTable.find(text.strip().split(" ")[0])
         .filter(RuleTable.Row::isRetired)
@@ -76,8 +79,8 @@ public final class Baseline {
   }
 
   /**
-   * Returns the text of a baseline that holds exactly these findings of one lint, and what it held
-   * of others.
+   * Returns the new baseline text, with one execution's entries replaced by the given findings.
+   * Entries of other executions are kept.
    */
   static String text(String before, String lint, Collection<Finding> findings) {
     TreeSet<String> entries = new TreeSet<>();
@@ -104,14 +107,13 @@ public final class Baseline {
     return text.toString();
   }
 
-  /** Returns whether it holds nothing. */
   boolean isEmpty() {
     return known.isEmpty();
   }
 
   /**
-   * Returns whether the finding of a key is to be worked off later, and remembers that it is still
-   * there. A line may know it by the id of a rule that its own has replaced.
+   * Returns whether the baseline contains a finding's key, and marks the entry as used. Entries
+   * recorded under the ID of a replaced rule also match.
    */
   boolean covers(String key) {
     if (isEmpty()) {
@@ -131,7 +133,7 @@ public final class Baseline {
     return isKnown;
   }
 
-  /** Returns a finding of KK0009 for each line that has matched nothing. */
+  /** Returns a KK0009 finding for each entry that matched nothing. */
   List<Finding> stale() {
     Findings findings = new Findings();
     own.forEach((fingerprint, line) -> {

@@ -9,12 +9,12 @@ import java.util.HashMap;
 import java.util.Map;
 import java.util.Optional;
 
-/** Tells which Kafka cluster of a bundle an object is part of. */
+/** Maps the objects of a bundle to the Kafka cluster that uses them. */
 final class ClusterMembership {
   private final Map<K8sObject, Integer> clusters = new HashMap<>();
 
   ClusterMembership(ManifestModel bundle) {
-    // Where there is one cluster, everything may be about it.
+    // With a single cluster, any object may belong to it, so no mapping is needed.
     for (int i = 0; bundle.clusters().size() > 1 && i < bundle.clusters().size(); i++) {
       KafkaCluster cluster = bundle.clusters().get(i);
       for (Workload workload : cluster.workloads()) {
@@ -30,7 +30,7 @@ final class ClusterMembership {
     }
   }
 
-  /** Returns the number of the cluster that runs with an object; -1 where none is known to. */
+  /** Returns the index of the cluster that uses an object, or -1 if unknown. */
   int clusterOf(Optional<K8sObject> object) {
     return object.isPresent() ? clusters.getOrDefault(object.get(), -1) : -1;
   }

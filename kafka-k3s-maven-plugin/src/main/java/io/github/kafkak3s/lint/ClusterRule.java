@@ -3,7 +3,7 @@ package io.github.kafkak3s.lint;
 import io.github.kafkak3s.manifests.ManifestModel;
 import io.github.kafkak3s.manifests.nodes.KafkaCluster;
 
-/** A rule about each Kafka cluster of a bundle. */
+/** A lint rule that checks each Kafka cluster of a bundle. */
 public interface ClusterRule extends LintRule {
   @Override
   default void check(ManifestModel bundle, Reporter reporter) {
@@ -12,6 +12,6 @@ public interface ClusterRule extends LintRule {
     }
   }
 
-  /** Reports the faults of one. */
+  /** Checks one Kafka cluster. */
   void check(KafkaCluster cluster, Reporter reporter);
 }

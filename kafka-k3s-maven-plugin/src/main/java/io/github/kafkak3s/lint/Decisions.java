@@ -16,13 +16,16 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 
-/** The decisions about rules in all bundles of a run; remembers which had an effect. */
+/**
+ * Applies the user's rule overrides across all bundles of a run, and tracks which overrides had an
+ * effect.
+ */
 final class Decisions {
   private final Map<LintSettings, Map<Rule, Optional<LintSettings.Decision>>> asked =
       new IdentityHashMap<>();
   private final Set<Place> used = new HashSet<>();
 
-  /** Returns the decision of some settings about a rule. */
+  /** Returns the override for a rule in the given settings, and marks it as used. */
   Optional<LintSettings.Decision> about(Rule rule, LintSettings settings) {
     Optional<LintSettings.Decision> decision = asked
         .computeIfAbsent(settings, any -> new HashMap<>())
@@ -47,7 +50,10 @@ final class Decisions {
     return found;
   }
 
-  /** Returns the ids of the rules that are switched off, by the places of the decisions. */
+  /**
+   * Reports invalid overrides and returns the IDs of the disabled rules, keyed by the location of
+   * the override.
+   */
   private Map<Place, String> resolve(Findings said) {
     Map<Place, String> offs = new HashMap<>();
     for (LintSettings settings : asked.keySet()) {
@@ -72,14 +78,17 @@ final class Decisions {
     return offs;
   }
 
-  /** Returns where rules are switched off in vain, after every finding was asked for. */
+  /**
+   * Returns the locations of overrides that disable a rule without findings. Call after all
+   * findings were processed.
+   */
   Set<Place> unneeded() {
     Set<Place> unneeded = new HashSet<>(resolve(new Findings()).keySet());
     unneeded.removeAll(used);
     return unneeded;
   }
 
-  /** Returns what was decided in vain, after every finding was asked for. */
+  /** Returns findings for invalid and unused overrides. Call after all findings were processed. */
   List<Finding> faults() {
     Findings faults = new Findings();
     resolve(faults).forEach((place, id) -> {

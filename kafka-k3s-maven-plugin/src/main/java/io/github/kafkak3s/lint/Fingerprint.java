@@ -11,27 +11,29 @@ import java.util.HexFormat;
 import java.util.Optional;
 
 /**
- * What makes a finding the same one after lines have moved: its rule, the object, the place inside
- * of the object and the value there.
+ * Computes a stable identity for a finding that does not change when lines move. It is based on the
+ * rule, the object, the path within the object and the value at that path.
  */
 final class Fingerprint {
   private static final int BYTES = 16;
 
   private Fingerprint() {}
 
-  /** Returns what a finding is about, with the fingerprint of its key. */
+  /** Returns the identity of a finding: its object, its path and the fingerprint of its key. */
   static Finding.Identity identity(ObjectFinding found, String key) {
     ObjectFinding named = found.isInItsFile() ? found : found.known();
     return new Finding.Identity(object(named), pointer(named), of(key));
   }
 
-  /** Returns 32 hexadecimal digits of a key. */
+  /** Hashes a key to 32 hexadecimal digits. */
   static String of(String key) {
     byte[] checksum = Checksum.of(key.getBytes(StandardCharsets.UTF_8));
     return HexFormat.of().formatHex(checksum, 0, BYTES);
   }
 
-  /** Returns the key of a finding: no line in it, and no name of a file but its directory's. */
+  /**
+   * Returns the key of a finding. It includes the directory, but not the line number or file name.
+   */
   static String key(ObjectFinding found) {
     Place place = found.place();
     String directory = place.file().substring(0, place.file().lastIndexOf('/') + 1);
@@ -47,8 +49,9 @@ final class Fingerprint {
   }
 
   /**
-   * Returns how a finding's object is known: {@code apps StatefulSet kafka/kafka}, as its file has
-   * it, whatever an overlay calls it; the file without.
+   * Identifies a finding's object, such as {@code apps StatefulSet kafka/kafka}. Uses the name in
+   * the source file, even if an overlay renames the object. Falls back to the file name if there is
+   * no object.
    */
   static String object(ObjectFinding found) {
     if (found.written().isEmpty()) {
@@ -61,16 +64,18 @@ final class Fingerprint {
         : object.group() + " " + object.kind() + " " + name;
   }
 
-  /** Returns the pointer of a finding inside of its object. */
+  /** Returns the JSON pointer of a finding, relative to its object. */
   static String pointer(ObjectFinding found) {
     String pointer = found.place().pointer();
     String start = found.written().isPresent() ? found.written().get().node().pointer() : "";
     return pointer.startsWith(start) ? pointer.substring(start.length()) : pointer;
   }
 
-  /** Returns the text of a finding's value; in a block the line that it stands on. */
+  /**
+   * Returns the value that a finding points to. For a block scalar, returns only the affected line.
+   */
   static String value(ObjectFinding found, String pointer) {
-    // The value of a patch is in no object of its file.
+    // A value set by a patch exists only in the patched object, not in the source object.
     Optional<K8sObject> holder = found
         .written()
         .filter(object -> object.file().equals(found.place().file()))
@@ -80,7 +85,7 @@ final class Fingerprint {
       return "";
     }
     int line = found.place().line() - scalar.line();
-    // A place below the scalar's own line is one of the lines of a block.
+    // A location after the scalar's first line refers to a line of a block scalar.
     return line < 1 ? scalar.text().strip() : lineOf(scalar.text(), line);
   }
 

@@ -3,25 +3,25 @@ package io.github.kafkak3s.lint;
 import java.util.List;
 
 /**
- * A comment {@code # kafka-k3s:ignore KK3501 until=2027-01-31 reason} in a YAML text, also inside
- * of a block such as a properties file.
+ * A suppression comment such as {@code # kafka-k3s:ignore KK3501 until=2027-01-31 reason}. It may
+ * also appear inside a block scalar, such as an embedded properties file.
  *
- * @param file the file
- * @param line its line, counted from 1
- * @param column the column of its {@code #}, counted from 1
- * @param target the line that it speaks for beside its own: where nothing else stands on its line,
- *     the next one that is no comment; else its own
- * @param text what follows the marker
+ * @param file the file name
+ * @param line the 1-based line of the comment
+ * @param column the 1-based column of the {@code #}
+ * @param target the line that the comment applies to: the next non-comment line if the comment is
+ * on its own line, and otherwise the same line
+ * @param text the text after the marker
  */
 record IgnoreComment(String file, int line, int column, int target, String text) {
-  /** How many comments of one file are read; more are not written by hand. */
+  /** The maximum number of suppression comments read per file. */
   static final int MAX_COMMENTS = 10_000;
 
   private static final String MARKER = "kafka-k3s:ignore";
 
   /**
-   * Adds the comments of a text, the first {@link #MAX_COMMENTS}; costs one search where there are
-   * none.
+   * Collects up to {@link #MAX_COMMENTS} suppression comments from a text. A text without comments
+   * costs only one search.
    */
   static void collect(String file, String text, List<IgnoreComment> comments) {
     int line = 1;
@@ -51,14 +51,15 @@ record IgnoreComment(String file, int line, int column, int target, String text)
       if (isAlone && line >= target) {
         target = line + linesToNextOther(text, end + 1);
       }
-      // Between a comment and its target there are comments only: they have the same.
+      // Consecutive comment lines share the same target.
       comments.add(new IgnoreComment(file, line, column, isAlone ? target : line, rest.strip()));
       at = end < 0 ? -1 : text.indexOf(MARKER, end);
     }
   }
 
   /**
-   * Returns where the # is that only blanks divide from a place; less than the start where none.
+   * Returns the index of the # that precedes a position, skipping whitespace, or {@code start - 1}
+   * if there is none.
    */
   private static int hashBefore(String text, int start, int at) {
     int hash = at - 1;
@@ -68,7 +69,7 @@ record IgnoreComment(String file, int line, int column, int target, String text)
     return hash >= start && text.charAt(hash) == '#' ? hash : start - 1;
   }
 
-  /** Counts from a comment's line to the next line that is none. */
+  /** Returns the number of lines from a comment to the next non-comment line. */
   private static int linesToNextOther(String text, int start) {
     int lines = 1;
     int at = start;

@@ -6,18 +6,20 @@ import io.github.kafkak3s.manifests.files.ManifestRules;
 import java.util.List;
 
 /**
- * The bundle that rules check.
+ * A bundle to lint, with its parse errors.
  *
- * @param bundle what it was seen to run
- * @param faults what could not be read at all, each fault at its place
+ * @param bundle the model of the bundle
+ * @param faults the errors found while reading the files
  */
 public record LintInput(ManifestModel bundle, List<Finding> faults) {
-  /** Keeps an unmodifiable copy. */
   public LintInput {
     faults = List.copyOf(faults);
   }
 
-  /** Returns whether an object of a kind that it lacks does not exist. */
+  /**
+   * Returns whether all objects of a kind are known, so that a missing object definitely does not
+   * exist.
+   */
   public boolean hasAll(String kind) {
     for (Finding fault : faults) {
       if (fault.rule().equals(ManifestRules.NOT_A_MANIFEST)) {

@@ -11,19 +11,19 @@ import java.util.List;
 import java.util.Map;
 
 /**
- * The result of a lint.
+ * The result of a lint run.
  *
- * @param findings the findings in the order of file, line, column and id; where there are more than
- *     {@link LintRun#MAX_FINDINGS}, the worst
- * @param counts how many findings there are of each severity, including those past the bound
- * @param causes how many errors are no consequence of another one that is reported
- * @param suppressed how many findings are suppressed
- * @param baselined how many findings the baseline holds
- * @param rules the rules that were asked, by area
- * @param files how many files were read
- * @param isFailure whether the build is to fail
- * @param proofs which failures the clusters survive, at most {@link LintRun#MAX_PROOFS}; none where
- *     they were not asked for
+ * @param findings the findings, ordered by file, line, column and rule ID; limited to the {@link
+ * LintRun#MAX_FINDINGS} most severe
+ * @param counts the number of findings per severity, including those over the limit
+ * @param causes the number of root causes: errors that do not follow from another reported error
+ * @param suppressed the number of suppressed findings
+ * @param baselined the number of findings hidden by the baseline
+ * @param rules the rules that were run, ordered by area
+ * @param files the number of files read
+ * @param isFailure whether the build should fail
+ * @param proofs the fault-tolerance proofs of up to {@link LintRun#MAX_PROOFS} bundles' clusters;
+ * empty unless requested
  */
 public record LintReport(
     List<Finding> findings,
@@ -36,7 +36,7 @@ public record LintReport(
     boolean isFailure,
     List<Proof> proofs) {
 
-  /** Keeps unmodifiable copies. */
+  /** Makes defensive copies and fills in a zero count for each missing severity. */
   public LintReport {
     findings = List.copyOf(findings);
     Map<Severity, Integer> all = new EnumMap<>(Severity.class);
@@ -48,7 +48,7 @@ public record LintReport(
     proofs = List.copyOf(proofs);
   }
 
-  /** Returns the errors of this report. */
+  /** Returns a copy that contains only the errors. */
   public LintReport errors() {
     List<Finding> errors =
         findings.stream().filter(each -> each.severity() == Severity.ERROR).toList();
@@ -64,7 +64,7 @@ public record LintReport(
         List.of());
   }
 
-  /** Returns how many findings there are. */
+  /** Returns the total number of findings. */
   public int total() {
     return counts.values().stream().mapToInt(Integer::intValue).sum();
   }
@@ -96,7 +96,7 @@ public record LintReport(
     return text.toString();
   }
 
-  /** Returns how many infos lead to no change. */
+  /** Returns the number of info findings that require no action. */
   private int unneeded() {
     return (int) findings.stream()
         .filter(finding -> finding.severity() == Severity.INFO)

@@ -23,19 +23,21 @@ import java.util.Optional;
 import java.util.Set;
 
 /**
- * Checks one bundle after the other: counts every finding and keeps the most severe ones. Not
+ * A lint run over a sequence of bundles. Counts all findings and keeps the most severe. Not
  * thread-safe.
  */
 public final class LintRun {
-  /** How many findings are kept; code hosts show no more (GitHub: the top 5,000). */
+  /** The maximum number of findings kept. GitHub shows only the top 5,000. */
   public static final int MAX_FINDINGS = 5_000;
 
-  /** How many clusters are proved; more would not be read. */
+  /** The maximum number of fault-tolerance proofs in a report. */
   public static final int MAX_PROOFS = 100;
 
   private static final int MAX_AFFECTED = 10;
 
-  /** The text of a related place: the manifest that a finding in kafka.yaml is about. */
+  /**
+   * The label of the related location that links a finding in kafka.yaml to the generated manifest.
+   */
   public static final String COMPILED = "what it compiles to";
 
   private final List<Rule> rules;
@@ -60,16 +62,19 @@ public final class LintRun {
   private boolean isFailure;
   private EnvironmentAdvice advice = EnvironmentAdvice.NONE;
 
-  /** Whether findings are only counted from now on; read by the threads that check. */
+  /**
+   * Whether the finding limit is reached, so that further findings are only counted. Read by the
+   * checking threads.
+   */
   private volatile boolean onlyCounts;
 
   /**
-   * Begins a run.
+   * Starts a run.
    *
-   * @param rules the rules to ask
-   * @param today the day that {@code until} is compared with
-   * @param baseline what is to be worked off later
-   * @param keepsAll whether every finding is kept, to write a baseline
+   * @param rules the rules to run
+   * @param today the date against which the {@code until} of suppressions is compared
+   * @param baseline the known findings to hide
+   * @param keepsAll whether to keep every finding, as needed to write a baseline
    */
   public LintRun(
       Collection<ListedRule> rules, LocalDate today, Baseline baseline, boolean keepsAll) {
@@ -88,12 +93,12 @@ public final class LintRun {
     this.outside = new Suppressions(today);
   }
 
-  /** Adds texts outside of the bundles whose comments may suppress findings, by file name. */
+  /** Adds suppression comments from files outside the bundles, keyed by file name. */
   public void addComments(Map<String, String> texts) {
     outside.addComments(texts);
   }
 
-  /** The environments that have a finding in a line which counts for all of them. */
+  /** The environments affected by a finding on a line that all environments share. */
   private static final class Affected {
     private final Set<String> first = new LinkedHashSet<>();
     private String last = "";
@@ -110,12 +115,18 @@ public final class LintRun {
     }
   }
 
-  /** Sets which environments the bundles are of; each has the name of its directory. */
+  /**
+   * Sets the advice for environment-specific findings. A bundle's environment is named after its
+   * directory.
+   */
   public void setAdvice(EnvironmentAdvice other) {
     advice = other;
   }
 
-  /** Adds what holds of a bundle's clusters when something fails; of the first bundles only. */
+  /**
+   * Adds fault-tolerance proofs for a bundle's clusters, unless the report already has the maximum
+   * number.
+   */
   public void prove(BundleFindings found) {
     if (proofs.size() < MAX_PROOFS) {
       proofs.addAll(Proof.of(found.subject().bundle(), new StartBlockers(found)::of));
@@ -123,10 +134,10 @@ public final class LintRun {
   }
 
   /**
-   * Checks a bundle without changing this run, so that several threads can do so at once.
+   * Checks a bundle without modifying this run, so bundles can be checked concurrently.
    *
-   * @return the argument of {@link #add(BundleFindings, LintSettings)}, which is called in the
-   *     order of the bundles
+   * @return the findings, to be passed to {@link #add(BundleFindings, LintSettings)} in bundle
+   * order
    */
   public BundleFindings check(LintInput subject, Origin origin) {
     Suppressions suppressions = new Suppressions(today);
@@ -154,15 +165,15 @@ public final class LintRun {
     return new BundleFindings(subject, findings, suppressedThere, superseded);
   }
 
-  /** Adds what was found in a bundle. */
+  /** Adds the findings of a bundle. */
   public void add(BundleFindings found, LintSettings settings) {
     ManifestModel bundle = found.subject().bundle();
     files += bundle.set().texts().size();
     countCauses();
-    // A key holds the directory of its bundle.
+    // Keys include the bundle's directory, so earlier keys cannot recur.
     fingerprints.clear();
     for (ObjectFinding each : found.suppressed()) {
-      // Marks comments outside of the bundle as needed.
+      // Marks any matching comment outside the bundle as used.
       outside.covers(each);
       suppressed++;
     }
@@ -195,7 +206,10 @@ public final class LintRun {
     return some == null ? finding : advice.of(finding, some.first, some.count);
   }
 
-  /** Counts the errors of a bundle whose cause is none of its errors: it may be suppressed. */
+  /**
+   * Counts the root causes among a bundle's errors. An error whose cause was suppressed counts as a
+   * root cause.
+   */
   private void countCauses() {
     Set<String> ids = new HashSet<>();
     for (Finding error : uncounted) {
@@ -210,8 +224,8 @@ public final class LintRun {
   }
 
   /**
-   * One line of kafka.yaml may affect many objects, and one base may be in many overlays: the
-   * finding is reported once.
+   * Returns whether a finding was already reported. One line of kafka.yaml may affect many objects,
+   * and many overlays may share one base.
    */
   private boolean isKnown(ObjectFinding found, ManifestModel bundle) {
     Finding finding = found.finding();
@@ -254,7 +268,7 @@ public final class LintRun {
     return inKafkaYaml.getOrDefault(finding.rule().id(), OwnOutput.SAME);
   }
 
-  /** Adds a finding that is about no bundle. */
+  /** Adds a finding that does not belong to a bundle. */
   public void add(Finding finding, LintSettings settings) {
     add(new ObjectFinding(finding, "", Optional.empty(), Optional.empty()).keyed(), settings);
   }
@@ -275,7 +289,7 @@ public final class LintRun {
       return;
     }
     Severity severity = finding.severity();
-    // After suppressions and the baseline, which are then not reported as unused.
+    // Filter only after suppressions and the baseline, so that their entries still count as used.
     if (severity == Severity.INFO
         && decision.isEmpty()
         && (settings.ignoredInfos().contains(finding.rule().id())
@@ -294,7 +308,7 @@ public final class LintRun {
     }
   }
 
-  /** Returns how many findings of a severity can still be among those that are reported. */
+  /** Returns how many more findings of a severity fit into the report. */
   private int free(Severity severity) {
     int free = MAX_FINDINGS;
     for (Map.Entry<Severity, List<Finding>> same : kept.entrySet()) {
@@ -305,7 +319,9 @@ public final class LintRun {
     return free;
   }
 
-  /** Stale manifests cannot wait: what is checked must be what is committed. */
+  /**
+   * Stale output cannot be baselined, because the checked manifests must match the committed files.
+   */
   private static boolean isForBaseline(Finding finding) {
     return !finding.rule().equals(InputRules.STALE_OUTPUT);
   }
@@ -317,10 +333,10 @@ public final class LintRun {
   }
 
   /**
-   * Returns the text of a baseline that holds all that was found so far.
+   * Returns the baseline text for all findings so far.
    *
-   * @param before its text until now; empty where it is new
-   * @param lint which lint this is: a path with {@code /} at its end
+   * @param before the previous baseline text, or an empty string for a new baseline
+   * @param lint the ID of this lint execution: a path that ends with {@code /}
    */
   public String baselineText(String before, String lint) {
     List<Finding> findings = kept.values().stream()
@@ -331,8 +347,8 @@ public final class LintRun {
   }
 
   /**
-   * Returns the places of comments outside of the bundles and of decisions that have no effect,
-   * after every bundle was checked.
+   * Returns the locations of unused rule overrides and of unused suppression comments outside the
+   * bundles. Call after all bundles were checked.
    */
   public Set<Place> unneeded() {
     Set<Place> unneeded = new HashSet<>(outside.unneeded());
@@ -340,7 +356,10 @@ public final class LintRun {
     return unneeded;
   }
 
-  /** Ends a run over some of the bundles: what is not needed by them may be by the others. */
+  /**
+   * Ends a run that covered only some bundles. Unused suppressions are not reported, because other
+   * bundles may need them.
+   */
   public LintReport finishPart() {
     countCauses();
     List<Finding> worst = new ArrayList<>();
@@ -354,9 +373,10 @@ public final class LintRun {
   }
 
   /**
-   * Ends the run: reports suppressions and decisions that match nothing, and returns everything.
+   * Ends the run, reports unused suppressions, baseline entries and overrides, and returns the
+   * report.
    *
-   * @param settings what has been decided about these last findings
+   * @param settings the settings to apply to these final findings
    */
   public LintReport finish(LintSettings settings) {
     addAll(outside.faults(), settings);

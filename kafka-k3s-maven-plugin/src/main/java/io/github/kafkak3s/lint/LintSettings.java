@@ -9,50 +9,49 @@ import java.util.Set;
 import java.util.TreeMap;
 
 /**
- * The decisions about rules in one kafka.yaml.
+ * The lint settings of one kafka.yaml.
  *
- * @param rules decisions by the id or the slug of the rule
- * @param failOn the lowest severity that fails the build; empty where none does
- * @param ignoredInfos ids of rules whose infos lead to no change here: left out, unless a decision
- *     gives them a severity
- * @param isCompiled whether they are of a kafka.yaml: then infos about what its compiler writes on
- *     purpose are left out as well
+ * @param rules the rule overrides, keyed by rule ID or slug
+ * @param failOn the lowest severity that fails the build, or empty to never fail
+ * @param ignoredInfos the IDs of rules whose info findings need no action here; they are hidden
+ * unless an override sets a severity
+ * @param isCompiled whether the manifests were compiled from kafka.yaml; if so, info findings about
+ * intentional compiler output are hidden too
  */
 public record LintSettings(
     Map<String, Decision> rules,
     Optional<Severity> failOn,
     Set<String> ignoredInfos,
     boolean isCompiled) {
-  /** No decisions; an error fails the build. */
+  /** The default settings: no rule overrides, and errors fail the build. */
   public static final LintSettings DEFAULT =
       new LintSettings(Map.of(), Optional.of(Severity.ERROR));
 
   /**
-   * A decision about one rule.
+   * An override that disables a rule or changes its severity.
    *
-   * @param severity the severity of its findings; empty where it is switched off
-   * @param reason why
-   * @param place where the decision stands
+   * @param severity the new severity, or empty if the rule is disabled
+   * @param reason the user's justification
+   * @param place the location of the override
    */
   public record Decision(Optional<Severity> severity, String reason, Place place) {}
 
-  /** Keeps a sorted copy. */
   public LintSettings {
     rules = Collections.unmodifiableMap(new TreeMap<>(rules));
     ignoredInfos = Set.copyOf(ignoredInfos);
   }
 
-  /** Makes settings under which every info is reported. */
+  /** Creates settings that report all info findings. */
   public LintSettings(Map<String, Decision> rules, Optional<Severity> failOn) {
     this(rules, failOn, Set.of(), false);
   }
 
-  /** Returns these settings with another bound for failure. */
+  /** Returns a copy with a different failure threshold. */
   public LintSettings failingOn(Optional<Severity> bound) {
     return new LintSettings(rules, bound, ignoredInfos, isCompiled);
   }
 
-  /** Returns whether it makes errors of what some rule finds. */
+  /** Returns whether any override sets a rule's severity to error. */
   public boolean raises() {
     for (Decision decision : rules.values()) {
       if (decision.severity().equals(Optional.of(Severity.ERROR))) {

@@ -23,22 +23,22 @@ import java.util.Set;
 import java.util.function.Function;
 
 /**
- * Checks bundles: asks every rule, keeps the more exact one where two report the same, keeps one
- * finding for a rule and object, and links effects with their cause.
+ * Runs all rules on a bundle and post-processes the findings. It drops findings superseded by a
+ * more specific rule, merges findings of the same rule and object, and links findings to their
+ * causes.
  */
 final class Linter {
-  /** How many other places a finding keeps; the first of them are enough to see what it means. */
+  /** The maximum number of related locations per finding. */
   private static final int MAX_RELATED = 20;
 
   private static final Comparator<ObjectFinding> BY_FINDING =
       Comparator.comparing(ObjectFinding::finding);
 
-  /** Each before those that it precedes. */
+  /** The rules, ordered so that each comes before the rules it supersedes. */
   private final List<ListedRule> rules;
 
   private final OptionCatalogues catalogues = new OptionCatalogues();
 
-  /** Makes a linter of some rules. */
   Linter(Collection<? extends ListedRule> rules) {
     Map<String, ListedRule> byId = new LinkedHashMap<>();
     rules.forEach(rule -> byId.put(rule.rule().id(), rule));
@@ -49,7 +49,7 @@ final class Linter {
     this.rules = List.copyOf(ordered);
   }
 
-  /** Moves a rule to the start of the order, before those that it precedes. */
+  /** Adds a rule to the front of the order, ahead of the rules it supersedes. */
   private static void addWithSuperseded(
       String id, Map<String, ListedRule> left, Deque<ListedRule> ordered) {
     ListedRule rule = left.remove(id);
@@ -60,9 +60,9 @@ final class Linter {
   }
 
   /**
-   * Returns the findings of one bundle in the order of file, line, column and id.
+   * Returns the findings of one bundle, ordered by file, line, column and rule ID.
    *
-   * @param superseded takes those that are left out beside a more exact one
+   * @param superseded receives the findings hidden by a more specific finding
    */
   List<ObjectFinding> check(LintInput subject, Collection<? super ObjectFinding> superseded) {
     UnrelatedWorkloads others = new UnrelatedWorkloads(subject.bundle());
@@ -95,8 +95,8 @@ final class Linter {
   }
 
   /**
-   * Returns findings of a bundle that a kustomization builds: those which the files that they point
-   * at do not have by themselves say so.
+   * Appends "as built by" to each finding that arises only after Kustomize has transformed the
+   * source files.
    */
   private List<ObjectFinding> ofBuild(LintInput subject, List<ObjectFinding> findings) {
     Set<String> ids = new HashSet<>();
@@ -123,7 +123,10 @@ final class Linter {
     return named;
   }
 
-  /** Every failure, restart and update stops one node: no warning about them tells more. */
+  /**
+   * Lowers the impact of availability warnings for a single-node cluster, where every restart
+   * causes downtime anyway.
+   */
   private static ObjectFinding ofOneNode(ObjectFinding found) {
     Finding finding = found.finding();
     return finding.impact() == Impact.UNAVAILABLE && finding.severity() == Severity.WARNING
@@ -153,7 +156,10 @@ final class Linter {
     return findings;
   }
 
-  /** Where rules meet, the more exact one speaks; one that is left out itself hides no other. */
+  /**
+   * Removes findings that a more specific rule also reports. A removed finding does not hide other
+   * findings.
+   */
   private void removeSuperseded(
       LintInput subject,
       Map<String, List<ObjectFinding>> byRule,
@@ -171,7 +177,7 @@ final class Linter {
     }
   }
 
-  /** Returns those of some findings that are about the same thing as one of the more exact ones. */
+  /** Returns the findings that overlap with any of the more specific findings in {@code exact}. */
   private static Set<ObjectFinding> met(
       List<ObjectFinding> findings,
       List<ObjectFinding> exact,
@@ -203,7 +209,7 @@ final class Linter {
     return met;
   }
 
-  /** Keeps the finding of the highest severity of each object, with the places of the others. */
+  /** Keeps the most severe finding per object and attaches the others as related locations. */
   private static List<ObjectFinding> merged(List<ObjectFinding> findings) {
     Map<Object, List<ObjectFinding>> byObject = new LinkedHashMap<>();
     for (ObjectFinding found : findings) {
@@ -238,7 +244,8 @@ final class Linter {
   }
 
   /**
-   * Returns the findings of all rules, each with the rule that it follows from where that speaks.
+   * Returns all findings, each linked to the rule that causes it if that rule also reported a
+   * finding.
    */
   private List<ObjectFinding> linked(Map<String, List<ObjectFinding>> byRule) {
     byRule.values().removeIf(List::isEmpty);

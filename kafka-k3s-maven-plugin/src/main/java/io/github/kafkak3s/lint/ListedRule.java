@@ -8,17 +8,17 @@ import java.util.List;
 import java.util.Map;
 
 /**
- * A rule of the lint: its row of the table with its class.
+ * A lint rule: its metadata from the rule table, and its implementation.
  *
- * @param rule what the rule is
- * @param maxSeverity the highest severity that one of its findings may have
- * @param isPerValue whether it may have several findings in one Kubernetes object; else the others
- *     become related places of the first
- * @param precedes the rules whose findings are left out beside its own, since it is more exact
- * @param causes the ids of the rules whose findings always cause its own, the likeliest first. A
- *     cause that depends on the case is set with {@link Reporter.FindingBuilder#causedBy}
- * @param inKafkaYaml what its findings mean for objects that kafka.yaml compiles to
- * @param check what looks for it
+ * @param rule the rule's ID, name and default severity
+ * @param maxSeverity the highest severity that its findings may have
+ * @param isPerValue whether the rule may report several findings per Kubernetes object; otherwise
+ * they are merged into one
+ * @param precedes the less specific rules that this rule supersedes
+ * @param causes the IDs of the rules whose findings always cause this rule's findings, most likely
+ * first. Use {@link Reporter.FindingBuilder#causedBy} for case-specific causes
+ * @param inKafkaYaml how the rule applies to manifests compiled from kafka.yaml
+ * @param check the implementation
  */
 public record ListedRule(
     Rule rule,
@@ -30,14 +30,14 @@ public record ListedRule(
     LintRule check) {
   private static final String PACKAGE = ListedRule.class.getPackageName() + ".rules.";
 
-  /** Returns the rules of the lint, in the order of their ids. */
+  /** Returns all lint rules, ordered by ID. */
   public static List<ListedRule> all() {
     return listed(Severity.INFO);
   }
 
   /**
-   * Returns those whose findings may be errors, which goal {@code generate} asks. It runs in a cold
-   * JVM, where loading a class costs more than what the class then does: the others are not loaded.
+   * Returns only the rules that can report errors, which the {@code generate} goal runs. Skipping
+   * the others saves time, because class loading dominates in a cold JVM.
    */
   public static List<ListedRule> refusing() {
     return listed(Severity.ERROR);
@@ -53,7 +53,7 @@ public record ListedRule(
     return List.copyOf(rules);
   }
 
-  /** Returns the rule of a row that names a class. */
+  /** Instantiates the rule class named in a row of the rule table. */
   static ListedRule of(RuleTable.Row row) {
     Map<String, String> more = row.more();
     List<Precedence> precedes = new ArrayList<>();
@@ -71,7 +71,7 @@ public record ListedRule(
           (LintRule) Class.forName(PACKAGE + row.check()).getConstructor().newInstance());
     } catch (ReflectiveOperationException e) {
       throw new IllegalStateException(
-          "%s names %s, which is no rule".formatted(row.rule().page(), row.check()), e);
+          "%s names %s, which is not a rule class".formatted(row.rule().page(), row.check()), e);
     }
   }
 

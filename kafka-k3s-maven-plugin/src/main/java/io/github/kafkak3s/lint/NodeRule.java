@@ -3,7 +3,7 @@ package io.github.kafkak3s.lint;
 import io.github.kafkak3s.manifests.ManifestModel;
 import io.github.kafkak3s.manifests.nodes.KafkaNode;
 
-/** A rule about each broker and controller. */
+/** A lint rule that checks each broker and controller. */
 public interface NodeRule extends LintRule {
   @Override
   default void check(ManifestModel bundle, Reporter reporter) {
@@ -12,6 +12,6 @@ public interface NodeRule extends LintRule {
     }
   }
 
-  /** Reports the faults of one. */
+  /** Checks one Kafka node. */
   void check(KafkaNode node, Reporter reporter);
 }

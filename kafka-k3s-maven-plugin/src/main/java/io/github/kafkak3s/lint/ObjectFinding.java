@@ -9,17 +9,18 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /**
- * A finding with the Kubernetes objects that it is about, while their bundle is checked.
+ * A finding together with the Kubernetes objects it refers to. Used while a bundle is being
+ * checked.
  *
- * @param about the name of the value, where the rule has named it
- * @param object the object that its place lies in
- * @param written the object that the place is written in, as its file has it: an overlay may call
- *     it otherwise, or put the value into another one
- * @param place where it stands in its bundle; the finding may point at where that comes from
- * @param first the first finding of its rule in the object, where this one speaks for all of them;
- *     or this one at the value that a patch has changed: comments beside it and baselines know them
- *     by that one
- * @param key what makes it the same one after lines have moved; empty where it is only counted
+ * @param about the name of the affected value, if the rule provided it
+ * @param object the object that contains the finding's location
+ * @param written the object as written in the source file; an overlay may rename it or move the
+ * value into another object
+ * @param place the location in the bundle; the finding itself may point to the value's origin
+ * instead
+ * @param first the finding that suppressions and baselines match instead of this one: the first of
+ * several merged findings, or this finding at its location before a patch
+ * @param key the identity that is stable when lines move; empty if the finding is only counted
  */
 record ObjectFinding(
     Finding finding,
@@ -31,39 +32,39 @@ record ObjectFinding(
     String key) {
   private static final String BUILT = ", as built by ";
 
-  /** More than any host of a message has, so that no text takes long. */
+  /** Matches host names in messages. The lengths are bounded to keep matching fast. */
   private static final Pattern HOST = Pattern.compile(
       "(?<![A-Za-z0-9.-])[a-z0-9-]{1,63}(?:\\.[a-z0-9-]{1,63}){1,7}(?![A-Za-z0-9-])");
 
-  /** Makes one that points at its bundle. */
+  /** Creates a finding that is located in the bundle itself. */
   ObjectFinding(
       Finding finding, String about, Optional<K8sObject> object, Optional<K8sObject> written) {
     this(finding, about, object, written, finding.place(), Optional.empty(), "");
   }
 
-  /** Java's own for records is made at its first call, which takes longer than all others. */
+  /** Written by hand because the generated record method is slow to bootstrap on its first call. */
   @Override
   public int hashCode() {
     return finding.hashCode();
   }
 
-  /** Returns the same with another finding. */
+  /** Returns a copy that wraps a different finding. */
   ObjectFinding with(Finding other) {
     return new ObjectFinding(other, about, object, written, place, first, key);
   }
 
-  /** Returns the same with the key that is known now. */
+  /** Returns a copy with its fingerprint key computed. */
   ObjectFinding keyed() {
     return new ObjectFinding(
         finding, about, object, written, place, first, Fingerprint.key(known()));
   }
 
-  /** Returns the one by which comments and baselines know this one. */
+  /** Returns the finding that suppressions and baselines are matched against. */
   ObjectFinding known() {
     return first.orElse(this);
   }
 
-  /** Returns the one that speaks for others, of which it may be the first itself. */
+  /** Returns a copy that suppressions and baselines identify by the given finding. */
   ObjectFinding standingFor(ObjectFinding other) {
     boolean isFirst = place.equals(other.place) && about.equals(other.about);
     return new ObjectFinding(
@@ -76,7 +77,7 @@ record ObjectFinding(
         key);
   }
 
-  /** Returns whether it points at a line of an object's own file, not at one of a patch. */
+  /** Returns whether the finding is located in the object's own file and not in a patch. */
   boolean isInItsFile() {
     return written.isPresent()
         && object.isPresent()
@@ -84,14 +85,15 @@ record ObjectFinding(
         && written.get().file().equals(place.file());
   }
 
-  /**
-   * Returns the same for a message that is not true of the files, but of what one makes of them.
-   */
+  /** Returns a copy whose message states that it applies to the output of a kustomization. */
   ObjectFinding builtBy(String kustomization) {
     return with(finding.withMessage(finding.message() + BUILT + kustomization));
   }
 
-  /** Returns rule, place and message, with the names of the object's own file. */
+  /**
+   * Returns a key of rule, location and message, with names changed by Kustomize reverted to their
+   * source form.
+   */
   String withoutNames() {
     int end = finding.message().lastIndexOf(BUILT);
     String message = end < 0 ? finding.message() : finding.message().substring(0, end);
@@ -115,20 +117,21 @@ record ObjectFinding(
     return finding.rule().id();
   }
 
-  /** Returns whether both may be about the same name. */
+  /** Returns whether two findings may refer to the same named value. */
   boolean meets(ObjectFinding other) {
     return about.isEmpty() || other.about.isEmpty() || about.equals(other.about);
   }
 
-  /** Returns what is equal for all that is about one value, its name apart. */
+  /** Returns a key that is equal for all findings at the same value location. */
   Object valueKey() {
     Place at = finding.place();
     return List.of(at.file(), at.line(), at.pointer());
   }
 
   /**
-   * Returns the Service whose name makes those of the first host that is named as a pod's:
-   * {@code <pod>.<service>}, {@code <pod>.<service>.<namespace>.svc…}; empty where none is.
+   * Returns the Service label of the first pod host name in the message, such as {@code
+   * <pod>.<service>} or {@code <pod>.<service>.<namespace>.svc…}. Returns an empty string if there
+   * is none.
    */
   Object serviceKey() {
     Matcher host = HOST.matcher(finding.message() + " " + finding.consequence());
@@ -142,7 +145,10 @@ record ObjectFinding(
     return "";
   }
 
-  /** Returns what is equal for all that is about one object, or about one file that holds none. */
+  /**
+   * Returns a key that is equal for all findings about the same object, or the same file if there
+   * is no object.
+   */
   Object objectKey() {
     return object.isPresent() ? object.get().node() : finding.place().file();
   }

@@ -18,23 +18,23 @@ import java.util.Optional;
 import java.util.TreeMap;
 import java.util.function.Predicate;
 
-/** Finds the object that a place lies in. */
+/** Finds the Kubernetes object that contains a source location. */
 final class ObjectIndex {
   private final Map<String, NavigableMap<Start, K8sObject>> byFile = new HashMap<>();
   private final Map<String, K8sObject> kustomizations = new HashMap<>();
 
-  /** What kustomizations have put into objects, by file and place there. */
+  /** The keys and values that kustomizations added to objects, by file and position. */
   private final Map<String, NavigableMap<Start, List<Part>>> parts = new HashMap<>();
 
   /**
-   * A key or value that is in an object and written elsewhere.
+   * A key or value of an object that is defined outside the object's own file.
    *
-   * @param place where it is written
-   * @param first where that stood in the object's file which it has replaced; else the same place
+   * @param place the location of the definition
+   * @param first the location of the value it replaced, or {@code place} if it replaced nothing
    */
   private record Part(K8sObject object, Place place, Place first) {}
 
-  /** Where an object starts in its file. */
+  /** A position in a file. */
   private record Start(int line, int column) implements Comparable<Start> {
     static Start of(Place place) {
       return new Start(place.line(), place.column());
@@ -59,7 +59,7 @@ final class ObjectIndex {
     for (K8sObject kustomization : manifests.kustomizations()) {
       add(kustomization);
     }
-    // A value of an overlay is about the object that it is put into.
+    // Attribute each overlay value to the object that it is patched into.
     if (!manifests.kustomized().changed().isEmpty()) {
       for (K8sObject kustomization : manifests.kustomizations()) {
         kustomizations.put(kustomization.file(), kustomization);
@@ -72,7 +72,7 @@ final class ObjectIndex {
     }
   }
 
-  /** Returns what stands for a Secret that a kustomization could not generate. */
+  /** Returns a placeholder for a Secret that a kustomization could not generate. */
   private static K8sObject asSecret(K8sObject kustomization) {
     YamlScalar text = kustomization.node().emptyText();
     return new K8sObject(text.emptyMap().with(text.with("kind"), text.with("Secret")));
@@ -88,7 +88,7 @@ final class ObjectIndex {
         .put(Start.of(object.place()), object);
   }
 
-  /** Adds the keys and values below a value of an object that stand in other files. */
+  /** Recursively indexes the keys and values of an object that are defined in other files. */
   private void addParts(YamlNode node, K8sObject object) {
     add(node.place(), firstPlace(node), object);
     for (YamlMap.Entry entry : node.entriesAt()) {
@@ -100,7 +100,10 @@ final class ObjectIndex {
     }
   }
 
-  /** Returns where an item of a list stood that a patch has written anew; else its own place. */
+  /**
+   * Returns the original location of a list item that a patch rewrote, or else the node's own
+   * location.
+   */
   private static Place firstPlace(YamlNode node) {
     for (YamlMap.Entry entry : node.entriesAt()) {
       Place first = entry.first().place();
@@ -122,15 +125,16 @@ final class ObjectIndex {
   }
 
   /**
-   * Returns a finding with the objects that its place lies in.
+   * Attaches to a finding the objects that contain its location.
    *
-   * @param checked the object that the rule looked at, or null: a patch may be for several
+   * @param checked the object that the rule checked, or null; needed because one patch may apply to
+   * several objects
    */
   ObjectFinding locate(Finding finding, String about, K8sObject checked) {
     return locate(finding, about, checked, object -> false);
   }
 
-  /** Returns the same, and prefers any other object to one of another program than Kafka. */
+  /** Attaches the containing objects to a finding, preferring objects that are related to Kafka. */
   ObjectFinding locate(
       Finding finding,
       String about,
@@ -141,7 +145,7 @@ final class ObjectIndex {
         part == null ? objectAt(finding.place()) : Optional.of(part.object());
     K8sObject kustomization = kustomizations.get(finding.place().file());
     if (finding.place().pointer().startsWith("/secretGenerator/")) {
-      // The lines of a Secret are shown without their values.
+      // Treat the location as a Secret, so that source excerpts mask its values.
       kustomization = part == null ? object.map(ObjectIndex::asSecret).orElse(null) : null;
     }
     ObjectFinding found = new ObjectFinding(
@@ -155,8 +159,9 @@ final class ObjectIndex {
   }
 
   /**
-   * Returns the part that a finding stands in; null where it is in none. Of a value in several
-   * objects it is the one that was checked, that the message names, or that belongs to Kafka.
+   * Returns the patched value at a finding's location, or null. If the value applies to several
+   * objects, prefers the checked object, then an object named in the message, then an object
+   * related to Kafka.
    */
   private Part partAt(
       Finding finding, K8sObject checked, Predicate<Optional<K8sObject>> isUnrelated) {
@@ -170,7 +175,7 @@ final class ObjectIndex {
     Comparator<Part> order = Comparator.comparing((Part part) -> part.object().equals(checked))
         .thenComparing(part -> words.contains(part.object().displayName() + " "))
         .thenComparing(part -> !isUnrelated.test(Optional.of(part.object())));
-    // A line of a block has the pointer of its text.
+    // All lines of a block scalar share the scalar's pointer.
     return last.getValue().stream()
         .filter(part -> part.place().pointer().equals(place.pointer()))
         .reduce((one, later) -> order.compare(one, later) > 0 ? one : later)
@@ -178,8 +183,8 @@ final class ObjectIndex {
   }
 
   /**
-   * Returns the last object of the file that does not start behind the place; where there is none,
-   * the first one, since a place may be the first line of a file.
+   * Returns the last object that starts at or before a location. Falls back to the file's first
+   * object, since a location may be the first line of the file.
    */
   private Optional<K8sObject> objectAt(Place place) {
     NavigableMap<Start, K8sObject> objects = byFile.get(place.file());

@@ -4,33 +4,38 @@ import io.github.kafkak3s.core.diagnostics.Place;
 import io.github.kafkak3s.manifests.objects.K8sObject;
 import java.util.Optional;
 
-/** Knows where the values of a bundle come from; findings then point there. */
+/**
+ * Maps values in a bundle back to their source, so that findings point to the file that the user
+ * edits.
+ */
 @FunctionalInterface
 public interface Origin {
-  /** Of bundles that were not compiled: every value comes from where it stands. */
+  /** The mapping for hand-written manifests, where each value is its own source. */
   Origin ITSELF = value -> Optional.empty();
 
   /**
-   * A value that a finding is about.
+   * A value that a finding refers to.
    *
-   * @param field the field of kafka.yaml that answers the finding; empty where the value says it
-   * @param about the name of the value, such as a Kafka option, where the rule has named it
-   * @param object the object that holds it
-   * @param pointer its JSON pointer in the object
-   * @param place where it stands
-   * @param text its text; in a block of several lines the line; empty where it is no scalar
+   * @param field the kafka.yaml field that fixes the finding, or an empty string to derive it from
+   * the value
+   * @param about the name of the value, such as a Kafka config property, if the rule provided it
+   * @param object the object that contains the value
+   * @param pointer the JSON pointer of the value within the object
+   * @param place the location of the value
+   * @param text the scalar's text, the affected line of a block scalar, or an empty string for
+   * other nodes
    */
   record Value(
       String field, String about, K8sObject object, String pointer, Place place, String text) {}
 
   /**
-   * Where a value comes from.
+   * The source of a value.
    *
-   * @param place where it is to be edited
-   * @param isKafkaYaml whether that is in kafka.yaml, not in an extra manifest
+   * @param place the location that the user should edit
+   * @param isKafkaYaml whether that location is in kafka.yaml, as opposed to an extra manifest
    */
   record Source(Place place, boolean isKafkaYaml) {}
 
-  /** Returns where a value comes from; nothing where it stands there itself. */
+  /** Returns the source of a value, or empty if the value is its own source. */
   Optional<Source> of(Value value);
 }

@@ -5,17 +5,18 @@ import java.util.Map;
 /**
  * How a rule applies to manifests that are compiled from kafka.yaml.
  *
- * @param field the field that answers the finding, where the value that it points at does not come
- *     from one; else empty
- * @param help what to do, where kafka.yaml has no field for what the rule proposes; else empty
- * @param isIgnored whether the compiler writes it on purpose, or has no field for anything else
- *     yet: its infos lead to no change
+ * @param field the kafka.yaml field that fixes the finding if the value does not come from a field,
+ * or an empty string
+ * @param help replacement help text for when kafka.yaml has no field for the rule's usual advice,
+ * or an empty string
+ * @param isIgnored whether to hide the rule's info findings, because the output is intentional or
+ * cannot be configured yet
  */
 public record OwnOutput(String field, String help, boolean isIgnored) {
-  /** The same as for other manifests. */
+  /** The default: the rule treats generated manifests like any others. */
   public static final OwnOutput SAME = new OwnOutput("", "", false);
 
-  /** Reads what the table of rules says of it. */
+  /** Reads these settings from a row of the rule table. */
   static OwnOutput of(Map<String, String> more) {
     return new OwnOutput(
         more.getOrDefault("yaml-field", ""),

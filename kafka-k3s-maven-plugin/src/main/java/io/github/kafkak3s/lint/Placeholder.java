@@ -4,7 +4,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Set;
 
-/** Template texts in place of credentials and host names. */
+/** Detects placeholder values, such as {@code changeme}, in credentials and host names. */
 public final class Placeholder {
   private static final Set<String> WORDS = Set.of("""
       changeme changeit changethis replaceme replacethis password passw0rd passwd mypassword secret \

@@ -3,25 +3,27 @@ package io.github.kafkak3s.lint;
 import java.util.Locale;
 
 /**
- * A less exact rule, whose finding is left out beside one of this rule.
+ * Declares that a rule supersedes a less specific rule, whose overlapping findings are hidden.
  *
- * @param ruleId the id of the less exact rule
- * @param where how near their findings must be to be about the same thing
+ * @param ruleId the ID of the less specific rule
+ * @param where the scope within which two findings count as overlapping
  */
 public record Precedence(String ruleId, Where where) {
-  /** How near. */
+  /** The scope within which two findings overlap. */
   enum Where {
-    /** The same value: one line and one JSON pointer of one file. */
+    /** The same value: the same file, line and JSON pointer. */
     VALUE,
-    /** Any two values of one Kubernetes object. */
+    /** The same Kubernetes object. */
     OBJECT,
-    /** Two objects that one Kafka cluster runs with. */
+    /** Any objects that belong to the same Kafka cluster. */
     CLUSTER,
-    /** Names below one Service: where it is missing, none of them is found. */
+    /** Host names under the same Service. If the Service is missing, none of them resolves. */
     SERVICE
   }
 
-  /** Reads {@code KK3009} for the same value, or {@code object:KK3009}. */
+  /**
+   * Parses an entry such as {@code object:KK3009}. Without a prefix, the scope is the same value.
+   */
   static Precedence parse(String text) {
     int colon = text.indexOf(':');
     return new Precedence(

@@ -12,7 +12,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 
-/** Takes what one rule finds in one bundle. */
+/** Collects the findings of one rule in one bundle. */
 public final class Reporter {
   private final ListedRule asked;
   private final LintInput subject;
@@ -25,30 +25,34 @@ public final class Reporter {
     this.subject = subject;
   }
 
-  /** Names the object that is checked from now on: a patch may change several in one line. */
+  /**
+   * Sets the object being checked. This is needed because one patch line may change several
+   * objects.
+   */
   Reporter on(K8sObject checked) {
     object = checked;
     return this;
   }
 
-  /** Returns the bundle that is checked. */
+  /** Returns the bundle being checked. */
   public ManifestModel bundle() {
     return subject.bundle();
   }
 
   /**
-   * Returns whether an object of a kind that the bundle lacks does not exist: a URL, a chart or an
-   * unreadable file may hold one.
+   * Returns whether all objects of a kind are known. If not, a URL, a chart or an unreadable file
+   * may define more.
    */
   public boolean hasAll(String kind) {
     return subject.hasAll(kind);
   }
 
   /**
-   * Reports a finding of the rule's own severity; its details are added to the returned builder.
+   * Reports a finding with the rule's default severity. Add details through the returned builder.
    *
-   * @param place where it stands; for what is absent, the key of the map that should hold it
-   * @param message what is wrong and which two values disagree, without a full stop at its end
+   * @param place the location of the problem; for a missing field, the key of the map that should
+   * contain it
+   * @param message the problem, including any conflicting values, without a final period
    */
   public FindingBuilder at(Place place, String message) {
     FindingBuilder report = new FindingBuilder(place, message);
@@ -60,7 +64,7 @@ public final class Reporter {
     return builders;
   }
 
-  /** One finding while it is being written. */
+  /** A builder for the details of one finding. */
   public final class FindingBuilder {
     private final K8sObject checked = object;
     private final List<Related> related = new ArrayList<>();
@@ -74,9 +78,9 @@ public final class Reporter {
     }
 
     /**
-     * Gives this finding another severity than the rule's own.
+     * Overrides the rule's default severity for this finding.
      *
-     * @throws IllegalArgumentException if it is higher than the table of rules says
+     * @throws IllegalArgumentException if the severity exceeds the rule's maximum in the rule table
      */
     public FindingBuilder severity(Severity other) {
       if (other.compareTo(asked.maxSeverity()) < 0) {
@@ -86,55 +90,58 @@ public final class Reporter {
     }
 
     /**
-     * Says that something else has to happen before this does harm, such as a drain: a warning. In
-     * what kafka.yaml compiles to it is an error, since the compiler writes nothing of the kind.
+     * Marks a problem that needs a trigger, such as a node drain, to cause harm. It is a warning in
+     * hand-written manifests, but an error in generated manifests, which should never have it.
      */
     public FindingBuilder latent() {
       return severity(bundle().context().isOurs() ? Severity.ERROR : Severity.WARNING);
     }
 
-    /** Gives this finding other impact than the rule's own: that of its case. */
+    /** Overrides the rule's default impact for this finding. */
     public FindingBuilder impact(Impact ofCase) {
       return with(finding.withImpact(ofCase));
     }
 
-    /** Says what happens when it runs like this; in the present tense, as it was seen. */
+    /** Describes the observed run-time effect of the problem, in the present tense. */
     public FindingBuilder consequence(String text) {
       return with(finding.withConsequence(text));
     }
 
-    /** Says what to do. */
+    /** Sets the advice on how to fix the problem. */
     public FindingBuilder help(String text) {
       help = text;
       return this;
     }
 
-    /** Names the edit of kafka.yaml that resolves it, where there is only one. */
+    /** Sets the automatic fix for kafka.yaml. Use only if there is exactly one correct edit. */
     public FindingBuilder fix(Fix edit) {
       return with(finding.withFix(Optional.of(edit)));
     }
 
-    /** Adds another place that the finding speaks of. */
+    /** Adds a related source location. */
     public FindingBuilder related(Place other, String text) {
       related.add(new Related(other, text));
       return this;
     }
 
-    /** Names the rule of the finding that this one follows from. */
+    /** Sets the rule whose finding causes this finding. */
     public FindingBuilder causedBy(String ruleId) {
       return with(finding.causedBy(ruleId));
     }
 
     /**
-     * Names the value that the finding is about, such as a Kafka option: tells values apart that
-     * stand at one place, as the options of a properties file inside a quoted text do.
+     * Names the affected value, such as a Kafka config property. This distinguishes values that
+     * share a location, such as the properties inside one quoted string.
      */
     public FindingBuilder about(String name) {
       about = name;
       return this;
     }
 
-    /** Reports it even about another program, since it affects Kafka or fails the whole sync. */
+    /**
+     * Reports the finding even on a non-Kafka workload, because it affects Kafka or fails the whole
+     * sync.
+     */
     public FindingBuilder affectsKafka() {
       affectsKafka = true;
       return this;
@@ -149,7 +156,7 @@ public final class Reporter {
       return finding.at(finding.place(), related).withHelp(names.in(help));
     }
 
-    /** Returns the object that was checked; null where the rule looks at several. */
+    /** Returns the checked object, or null if the rule checks several objects at once. */
     K8sObject object() {
       return checked;
     }

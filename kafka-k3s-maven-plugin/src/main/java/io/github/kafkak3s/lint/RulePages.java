@@ -8,18 +8,20 @@ import java.io.UncheckedIOException;
 import java.nio.charset.StandardCharsets;
 import java.util.Optional;
 
-/** The pages of docs and docs/rules, which the build packs into the jar. */
+/**
+ * Loads the pages from {@code docs} and {@code docs/rules} that the build packages into the jar.
+ */
 public final class RulePages {
   private static final String DIRECTORY = "pages/";
 
   private RulePages() {}
 
-  /** Returns the page of a rule; nothing where it has none. */
+  /** Returns the documentation page of a rule, if there is one. */
   public static Optional<String> text(Rule rule) {
     return RuleTable.find(rule.id()).map(row -> RuleTable.page(row.rule()));
   }
 
-  /** Returns a page by the name of its file, {@code replace-a-disk.md}. */
+  /** Returns a page by its file name, such as {@code replace-a-disk.md}. */
   public static Optional<String> text(String file) {
     for (RuleTable.Row row : RuleTable.rows()) {
       if (row.rule().page().equals(file)) {

@@ -13,7 +13,7 @@ import java.util.List;
 import java.util.Set;
 import java.util.TreeSet;
 
-/** Finds the errors of a bundle because of which a cluster does not start, or does not work. */
+/** Finds the errors that prevent a Kafka cluster from starting or working. */
 final class StartBlockers {
   private final BundleFindings found;
 
@@ -22,8 +22,8 @@ final class StartBlockers {
   }
 
   /**
-   * Returns what becomes of a cluster, with the ids of the rules: {@code does not start (KK5001)};
-   * empty where it may start, replicate and serve its clients.
+   * Describes how a cluster fails, with the rule IDs, such as {@code does not start (KK5001)}.
+   * Returns an empty string if no error stops it from starting, replicating and serving clients.
    */
   String of(KafkaCluster cluster) {
     Set<String> ids = new TreeSet<>();
@@ -39,14 +39,17 @@ final class StartBlockers {
       fate = "has pods that never become ready";
     } else {
       affected(cluster, Set.of(Impact.CANNOT_SERVE), ids);
-      // The proof itself names the topic of KK3006; the others need load first.
+      // The proof already names the topic of KK3006, and the other two only matter under load.
       ids.removeAll(Set.of("KK3006", "KK7010", "KK7019"));
       fate = "does not serve all of its clients";
     }
     return ids.isEmpty() ? "" : fate + " (" + String.join(", ", ids) + ")";
   }
 
-  /** Returns the workloads with errors of some impacts, and adds the ids of their rules. */
+  /**
+   * Returns the workloads affected by errors with the given impacts, and adds the errors' rule IDs
+   * to {@code ids}.
+   */
   private Set<Workload> affected(KafkaCluster cluster, Set<Impact> impacts, Set<String> ids) {
     Set<Workload> affected = new LinkedHashSet<>();
     for (ObjectFinding each : found.findings()) {
@@ -67,7 +70,7 @@ final class StartBlockers {
 
   private boolean needs(Workload workload, K8sObject object, Impact impact) {
     if (object.is("NetworkPolicy")) {
-      // One that is rejected blocks nothing.
+      // A policy that the API server rejects blocks nothing.
       return impact != Impact.REJECTED
           && found.subject().bundle().policiesOf(workload).stream()
               .anyMatch(policy -> policy.object().equals(object));
@@ -86,7 +89,7 @@ final class StartBlockers {
     return workload.object().equals(object);
   }
 
-  /** Returns whether a majority of the controllers, and a broker, are left. */
+  /** Returns whether a majority of controllers and at least one broker can still start. */
   private static boolean mayStart(KafkaCluster cluster, Set<Workload> stopped) {
     List<KafkaNode> controllers = cluster.controllers();
     return (controllers.isEmpty() || left(controllers, stopped) * 2 > controllers.size())

@@ -7,17 +7,17 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * A suppression as it is written beside its finding: {@code KK3501,KK3504 until=2027-01-31 reason}.
+ * A parsed suppression, such as {@code KK3501,KK3504 until=2027-01-31 reason}.
  *
- * @param place where it stands
- * @param rules ids or slugs, as written
- * @param until the last day on which it counts, as written; empty where none is
- * @param reason why; empty where none is written
+ * @param place the location of the suppression
+ * @param rules the rule IDs or slugs, as written
+ * @param until the last day on which the suppression applies, as written, if any
+ * @param reason the user's justification, or an empty string
  */
 record Suppression(Place place, List<String> rules, Optional<String> until, String reason) {
   private static final String UNTIL = "until=";
 
-  /** Reads one entry; any text gives one. */
+  /** Parses a suppression. Never fails, even on malformed text. */
   static Suppression parse(Place place, String text) {
     String[] words = text.strip().split("\\s+");
     List<String> rules = new ArrayList<>();

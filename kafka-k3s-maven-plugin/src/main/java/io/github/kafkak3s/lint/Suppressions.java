@@ -22,11 +22,11 @@ import java.util.Set;
 import java.util.stream.Collectors;
 
 /**
- * Suppressions in YAML comments and in annotations of objects. Remembers which match a finding; the
- * others are reported as KK0009.
+ * The suppressions in YAML comments and object annotations. Tracks which of them match a finding,
+ * and reports the others as KK0009.
  */
 final class Suppressions {
-  /** The annotation's key below {@code metadata.annotations}. */
+  /** The name of the suppression annotation. */
   static final String ANNOTATION = "kafka-k3s/ignore";
 
   private final LocalDate today;
@@ -36,7 +36,7 @@ final class Suppressions {
   private final Set<String> shared = new HashSet<>();
   private final Set<Place> expired = new HashSet<>();
 
-  /** A rule, and what it is not to speak of: a {@link Line} or the node of an object. */
+  /** A rule ID and the scope in which it is suppressed: a {@link Line} or an object's YAML node. */
   private record Key(String ruleId, Object subject) {}
 
   private record Line(String file, int number) {
@@ -45,7 +45,7 @@ final class Suppressions {
     }
   }
 
-  /** One rule of one suppression. */
+  /** A single rule listed in a suppression. */
   private static final class Entry {
     private final Suppression suppression;
     private final String ruleId;
@@ -61,23 +61,23 @@ final class Suppressions {
     this.today = today;
   }
 
-  /** Adds those of a bundle. */
+  /** Adds the suppressions of a bundle. */
   void addAll(ManifestSet set) {
     addComments(set.texts());
     addComments(set.sharedFiles());
-    // What is shared may be suppressed for another bundle.
+    // A suppression in a shared file may be needed by another bundle.
     shared.addAll(set.sharedFiles().keySet());
     if (set.workloads().isEmpty()) {
       shared.addAll(set.texts().keySet());
     }
-    // Only what lists them is checked in files that are not applied.
+    // Unlisted files are not linted, so their suppressions cannot be judged unused.
     set.kustomized().unlisted().forEach(object -> shared.add(object.file()));
     for (K8sObject object : set.written()) {
       addAnnotation(object);
     }
   }
 
-  /** Adds the comments of texts by file name. */
+  /** Adds the suppression comments in the given file contents, keyed by file name. */
   void addComments(Map<String, String> texts) {
     List<IgnoreComment> comments = new ArrayList<>();
     for (Map.Entry<String, String> text : texts.entrySet()) {
@@ -116,7 +116,7 @@ final class Suppressions {
       }
       String ruleId = row.get().current().id();
       Entry entry = new Entry(ruleId, suppression);
-      // What only retired rules reported is no reason to edit a file.
+      // Do not report suppressions of retired rules as unused.
       entry.used = row.get().isRetired();
       entries.add(entry);
       subjects.forEach(subject -> bySubject
@@ -154,13 +154,13 @@ final class Suppressions {
     faults.add(UNUSED_SUPPRESSION, place, message, help);
   }
 
-  /** Returns whether a finding is suppressed, and remembers that the suppression is needed. */
+  /** Returns whether a finding is suppressed, and marks the matching suppressions as used. */
   boolean covers(ObjectFinding found) {
     if (bySubject.isEmpty()) {
       return false;
     }
     Set<Object> subjects = new HashSet<>();
-    // A copy in a bundle brings its comments along, and its findings point at the original.
+    // A copied manifest keeps its comments but its findings point to the original, so check both.
     subjects.add(Line.of(found.finding().place()));
     subjects.add(Line.of(found.place()));
     if (found.first().isPresent()) {
@@ -177,8 +177,8 @@ final class Suppressions {
   }
 
   /**
-   * Returns the places of suppressions without effect, after every finding was asked for: they have
-   * expired, or none of their rules has a finding there.
+   * Returns the locations of suppressions that have expired or match no finding. Call after all
+   * findings were processed.
    */
   Set<Place> unneeded() {
     Set<Place> unneeded = new HashSet<>(expired);
@@ -193,7 +193,9 @@ final class Suppressions {
     return unneeded;
   }
 
-  /** Returns what is wrong with the suppressions themselves, after every finding was asked for. */
+  /**
+   * Returns findings for invalid and unused suppressions. Call after all findings were processed.
+   */
   List<Finding> faults() {
     for (Entry entry : entries) {
       if (!entry.used && !shared.contains(entry.suppression.place().file())) {

@@ -3,7 +3,7 @@ package io.github.kafkak3s.lint;
 import io.github.kafkak3s.manifests.ManifestModel;
 import io.github.kafkak3s.manifests.nodes.KafkaNode;
 
-/** A rule about each pod template that runs Kafka: looks at the first pod that it makes. */
+/** A lint rule that checks each Kafka pod template, represented by its first pod. */
 public interface TemplateRule extends LintRule {
   @Override
   default void check(ManifestModel bundle, Reporter reporter) {
@@ -12,6 +12,6 @@ public interface TemplateRule extends LintRule {
     }
   }
 
-  /** Reports the faults of one. */
+  /** Checks the first pod of one workload. */
   void check(KafkaNode node, Reporter reporter);
 }

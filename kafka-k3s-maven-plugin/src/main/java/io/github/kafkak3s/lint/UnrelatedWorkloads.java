@@ -20,9 +20,10 @@ import java.util.Set;
 import java.util.regex.Pattern;
 
 /**
- * The objects of programs other than Kafka: workloads that run neither Kafka nor its tools and to
- * which no Kafka node connects, and the objects that only these workloads use. Only what affects
- * Kafka is reported about them ({@link Reporter.FindingBuilder#affectsKafka}).
+ * The objects in a bundle that are unrelated to Kafka. A workload is unrelated if it runs neither
+ * Kafka nor its tools and no Kafka node connects to it; so are the objects that only such workloads
+ * use. Findings about them are reported only if marked with {@link
+ * Reporter.FindingBuilder#affectsKafka}.
  */
 final class UnrelatedWorkloads {
   private static final Pattern NOT_HOST = Pattern.compile("[^A-Za-z0-9.-]+");
@@ -44,7 +45,7 @@ final class UnrelatedWorkloads {
     }
   }
 
-  /** Returns whether an object belongs to another program. */
+  /** Returns whether an object is unrelated to Kafka. */
   boolean have(Optional<K8sObject> object) {
     return object.isPresent() && objects.contains(object.get());
   }
@@ -78,7 +79,8 @@ final class UnrelatedWorkloads {
   }
 
   /**
-   * Returns whether it runs ZooKeeper, which ended with Kafka 3.9 (KK3019): also by Kafka's image.
+   * Returns whether a container runs ZooKeeper, even from a Kafka image. Kafka 3.9 is the last
+   * release to support it (KK3019).
    */
   private static boolean runsZooKeeper(Container container) {
     return container.image().repository().endsWith("zookeeper")
@@ -93,7 +95,7 @@ final class UnrelatedWorkloads {
             .anyMatch(program -> KafkaTool.of(program).isPresent());
   }
 
-  /** Adds a workload, the objects to which it refers, and those that select its pods. */
+  /** Adds a workload, the objects it references and the objects that select its pods. */
   private void addObjects(Workload workload, Set<K8sObject> added) {
     added.add(workload.object());
     String namespace = workload.object().namespace();

@@ -9,8 +9,9 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /**
- * Names Kafka options as the user has to write them: where all nodes of a bundle are configured by
- * variables, {@code log.dirs} is {@code KAFKA_LOG_DIRS}.
+ * Rewrites Kafka property names in help texts to environment variable names, such as {@code
+ * log.dirs} to {@code KAFKA_LOG_DIRS}. Applies only if all nodes of the bundle are configured
+ * through variables.
  */
 final class VariableNames {
   private static final Pattern OPTION =
@@ -31,7 +32,10 @@ final class VariableNames {
         && node.unreadFiles().isEmpty();
   }
 
-  /** Returns a help with the names of variables; arguments of Kafka's tools stay as they are. */
+  /**
+   * Replaces the property names in a help text with variable names. Arguments of Kafka CLI tools
+   * are not changed.
+   */
   String in(String help) {
     return node.isEmpty() || help.indexOf('.') < 0
         ? help
@@ -41,7 +45,7 @@ final class VariableNames {
   private String name(String option) {
     Optional<NodeOption> written = node.orElseThrow().declared().explicit(option);
     if (written.isPresent()) {
-      // An image may take an option by two names: this is the one that counts.
+      // An image may accept two variable names for a property, so use the one in effect.
       return written.get().isOfVariable()
           ? written.get().variable().orElseThrow().name()
           : option;

@@ -3,7 +3,7 @@ package io.github.kafkak3s.lint;
 import io.github.kafkak3s.manifests.ManifestModel;
 import io.github.kafkak3s.manifests.objects.Workload;
 
-/** A rule about each workload that runs Kafka, such as a StatefulSet. */
+/** A lint rule that checks each workload that runs Kafka, such as a StatefulSet. */
 public interface WorkloadRule extends LintRule {
   @Override
   default void check(ManifestModel bundle, Reporter reporter) {
@@ -12,6 +12,6 @@ public interface WorkloadRule extends LintRule {
     }
   }
 
-  /** Reports the faults of one. */
+  /** Checks one workload. */
   void check(Workload workload, Reporter reporter);
 }

@@ -1,5 +1,5 @@
 /**
- * Checks bundles of manifests by rules: links findings with their cause, and applies suppressions,
- * decisions and baselines. Reads no files and prints nothing.
+ * The lint engine. It runs rules on bundles of manifests, links findings to their causes, and
+ * applies suppressions, rule overrides and baselines. It reads no user files and prints nothing.
  */
 package io.github.kafkak3s.lint;

@@ -19,7 +19,7 @@ import java.util.List;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 
-/** Which files are one bundle, and what becomes of files that are none. */
+/** Tests how files are grouped into bundles, and how non-manifest files are handled. */
 class ManifestsTest {
   private static final String NAMESPACE = "apiVersion: v1\nkind: Namespace\nmetadata: {name: a}\n";
 
@@ -103,7 +103,7 @@ class ManifestsTest {
     assertEquals(2, sets.get(0).kustomizations().size());
   }
 
-  /** As {@code kubectl apply -k overlays/dev} does. */
+  /** Matches the behaviour of {@code kubectl apply -k overlays/dev}. */
   @Test
   void anOverlayBringsItsBaseFromOutside() throws IOException {
     write("base/kustomization.yaml", "resources: [ns.yaml, ../common]\n");

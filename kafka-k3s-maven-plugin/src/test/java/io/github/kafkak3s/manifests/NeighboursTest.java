@@ -18,7 +18,7 @@ import java.util.TreeMap;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 
-/** Which objects of other directories belong to a deployment. */
+/** Tests which objects from sibling directories are added to a bundle. */
 class NeighboursTest {
   private static final String PODS = """
       apiVersion: apps/v1
@@ -56,7 +56,10 @@ class NeighboursTest {
     Files.writeString(file, text);
   }
 
-  /** Returns the files from which each directory with pods has objects that are not its own. */
+  /**
+   * Returns, for each directory with pods, the files of other directories that it imports objects
+   * from.
+   */
   private Map<String, String> sharedFiles() {
     Map<String, String> sharedFiles = new TreeMap<>();
     for (ManifestSet set : Manifests.read(root, "k8s", new Findings())) {

@@ -9,11 +9,11 @@ import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 
-/** Observes bundles of tests; a bundle that cannot be read fails the test. */
+/** Builds manifest models for tests. Unreadable manifests fail the test. */
 final class Observed {
   private Observed() {}
 
-  /** Observes the one bundle of a directory among the resources. */
+  /** Builds the model of the single bundle in a test resource directory. */
   static ManifestModel directory(String resource) {
     Findings findings = new Findings();
     List<ManifestSet> sets = Manifests.read(CaseFiles.group(resource), "", findings);
@@ -23,7 +23,7 @@ final class Observed {
     return ManifestModel.of(sets.get(0), LintContext.NONE, new OptionCatalogues());
   }
 
-  /** Observes one file. */
+  /** Builds the model of a single YAML file. */
   static ManifestModel yaml(String text) {
     Findings findings = new Findings();
     ManifestSet set = Manifests.parse("", new TreeMap<>(Map.of("manifests.yaml", text)), findings);
@@ -33,7 +33,7 @@ final class Observed {
     return ManifestModel.of(set, LintContext.NONE, new OptionCatalogues());
   }
 
-  /** Returns a Pod of one container, with the lines below the container's image. */
+  /** Returns a single-container Pod manifest, with {@code fields} appended after the image. */
   static String pod(String image, String fields) {
     return """
         apiVersion: v1

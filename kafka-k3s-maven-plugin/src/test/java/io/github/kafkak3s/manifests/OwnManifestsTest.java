@@ -24,7 +24,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
-/** Our own output leaves nothing to guess. */
+/** Checks that generated manifests can be analyzed completely, with no unknown values. */
 class OwnManifestsTest {
   static List<String> bundles() throws IOException {
     return CaseFiles.cases(GoldenBundles.GROUP).stream()

@@ -31,7 +31,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** The small readers that the observation is made of. */
+/** Tests the small parsers that the manifest model is built from. */
 class PartsTest {
   @Test
   void nodesAreCounted() {

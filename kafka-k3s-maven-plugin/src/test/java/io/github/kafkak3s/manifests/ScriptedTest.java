@@ -15,7 +15,7 @@ import java.util.List;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
 
-/** Nodes whose start is some lines of shell. */
+/** Tests the analysis of Kafka nodes that are started by shell scripts. */
 class ScriptedTest {
   private static List<Optional<Integer>> ids(ManifestModel bundle) {
     return bundle.nodes().stream().map(KafkaNode::nodeId).toList();

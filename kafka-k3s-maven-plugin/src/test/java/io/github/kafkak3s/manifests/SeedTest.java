@@ -22,7 +22,7 @@ import java.util.Optional;
 import java.util.Set;
 import org.junit.jupiter.api.Test;
 
-/** The five manifests that began it all, and what they would run. */
+/** Tests the model of the five hand-written example manifests in {@code lint/seed}. */
 class SeedTest {
   private final ManifestModel seed = Observed.directory("lint/seed/manifests");
   private final List<KafkaNode> nodes = seed.nodes();

@@ -19,7 +19,7 @@ import java.util.Optional;
 import java.util.Set;
 import org.junit.jupiter.api.Test;
 
-/** The ways in which people run Kafka by hand. */
+/** Tests the analysis of common styles of hand-written Kafka manifests. */
 class StylesTest {
   @Test
   void apacheByEnvironment() {
@@ -75,7 +75,7 @@ class StylesTest {
     assertEquals(LogDirectory.Kind.CLAIM_TEMPLATE, node.logDirectories().get(0).kind());
     assertEquals(Optional.of("local-path"), node.logDirectories().get(0).storageClass());
     assertFalse(node.logDirectories().get(0).isVolumeRoot());
-    // Kafka's own default holds where the environment replaces the image's stock file.
+    // Kafka's default applies, because environment variables replace the image's default file.
     assertEquals(Optional.of(3L), node.effective().number("offsets.topic.replication.factor"));
   }
 

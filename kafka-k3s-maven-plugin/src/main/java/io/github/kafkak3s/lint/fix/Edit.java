@@ -1,14 +1,14 @@
 package io.github.kafkak3s.lint.fix;
 
 /**
- * One change of a text.
+ * A replacement of a range of text.
  *
- * @param start the offset of the first character that goes
- * @param end the offset behind the last one
- * @param replacement what comes instead
+ * @param start the start offset, inclusive
+ * @param end the end offset, exclusive
+ * @param replacement the new text
  */
 record Edit(int start, int end, String replacement) {
-  /** Returns the text with this change. */
+  /** Applies this edit to a text. */
   String apply(String text) {
     return text.substring(0, start) + replacement + text.substring(end);
   }

@@ -13,42 +13,44 @@ import java.util.Set;
 import java.util.function.Function;
 
 /**
- * The findings that one edit of kafka.yaml resolves: there is one right value, or something that
- * does nothing is to be removed. An edit is kept only if it resolves the finding and causes no
- * other.
+ * Automatically fixes findings in kafka.yaml that have exactly one correct edit: setting a value or
+ * removing an ineffective entry. An edit is kept only if it removes a finding without adding
+ * another.
  */
 public final class Fixes {
-  /** More than anybody has, so that two edits that undo each other end. */
+  /**
+   * The maximum number of edit attempts. This stops edits that undo each other from looping
+   * forever.
+   */
   private static final int MAX_EDITS = 200;
 
   private final String file;
   private final Function<String, LintOutcome> judge;
 
   /**
-   * A fixed text.
+   * The result of fixing a file.
    *
-   * @param text the text with every edit
-   * @param findings what was found before and is resolved, in the order of the edits
+   * @param text the text with all edits applied
+   * @param findings the findings that were fixed, in edit order
    */
   public record Fixed(String text, List<Finding> findings) {
-    /** Keeps an unmodifiable copy. */
     public Fixed {
       findings = List.copyOf(findings);
     }
   }
 
   /**
-   * Makes a fixer of one file.
+   * Creates a fixer for one file.
    *
-   * @param file how the user knows it; findings in other files are passed over
-   * @param judge says of any text what is found in it
+   * @param file the file name as it appears in findings; findings in other files are ignored
+   * @param judge lints a candidate text
    */
   public Fixes(String file, Function<String, LintOutcome> judge) {
     this.file = file;
     this.judge = judge;
   }
 
-  /** Returns a text with all that can be fixed; the same text where it is not YAML. */
+  /** Applies all possible fixes. Text that is not valid YAML is returned unchanged. */
   public Fixed fix(String text) {
     List<Finding> fixed = new ArrayList<>();
     Set<Finding> refused = new HashSet<>();

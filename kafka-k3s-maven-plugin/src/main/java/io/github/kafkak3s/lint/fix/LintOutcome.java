@@ -8,20 +8,22 @@ import java.util.Map;
 import java.util.Set;
 
 /**
- * The findings of one text of kafka.yaml.
+ * The result of linting one version of kafka.yaml.
  *
- * @param isCompiled whether it compiles; where it does not, nothing has been said of its bundles
- * @param findings what was found
- * @param unneeded where suppressions and decisions stand that change nothing
+ * @param isCompiled whether the file compiles; if not, its bundles were not linted
+ * @param findings the findings
+ * @param unneeded the locations of suppressions and rule overrides that have no effect
  */
 public record LintOutcome(boolean isCompiled, List<Finding> findings, Set<Place> unneeded) {
-  /** Keeps unmodifiable copies. */
   public LintOutcome {
     findings = List.copyOf(findings);
     unneeded = Set.copyOf(unneeded);
   }
 
-  /** Returns whether this is better than another one: something is gone, and nothing has come. */
+  /**
+   * Returns whether this outcome is an improvement: the file now compiles, or it has fewer findings
+   * and no new ones.
+   */
   boolean isBetterThan(LintOutcome other) {
     if (isCompiled && !other.isCompiled) {
       return true;
@@ -36,7 +38,7 @@ public record LintOutcome(boolean isCompiled, List<Finding> findings, Set<Place>
         .allMatch(each -> each.getValue() <= bounds.getOrDefault(each.getKey(), 0));
   }
 
-  /** Lines move when a text is edited, so that a finding is known by what it says. */
+  /** Counts findings by rule and message, because edits change line numbers. */
   private Map<String, Integer> counts() {
     Map<String, Integer> counts = new HashMap<>();
     findings.forEach(

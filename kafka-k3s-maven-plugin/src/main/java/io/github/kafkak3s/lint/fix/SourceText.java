@@ -11,7 +11,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 
-/** A text of kafka.yaml and what stands where in it. */
+/** The text of kafka.yaml with its parsed tree, for computing edits. */
 final class SourceText {
   private final String text;
   private final YamlNode root;
@@ -21,13 +21,13 @@ final class SourceText {
     this.root = root;
   }
 
-  /** Reads a text; nothing where it is not YAML. */
+  /** Parses a text. Returns empty if it is not valid YAML. */
   static Optional<SourceText> read(String file, String text) {
     return YamlReader.readOne(file, text, YamlLimits.LANGUAGE, new Findings())
         .map(root -> new SourceText(text, root));
   }
 
-  /** Returns another text in the place of a scalar without quotes; nothing where it is none. */
+  /** Returns an edit that replaces an unquoted scalar, or empty if the scalar is quoted. */
   Optional<Edit> replaced(YamlScalar scalar, String replacement) {
     int start = offset(scalar.line(), scalar.column());
     boolean isThere = scalar.isPlain() && start >= 0 && text.startsWith(scalar.text(), start);
@@ -36,20 +36,20 @@ final class SourceText {
         : Optional.empty();
   }
 
-  /** Returns the scalar that a JSON pointer names. */
+  /** Returns the scalar at a JSON pointer. */
   Optional<YamlScalar> scalar(String pointer) {
     return root.at(JsonPointer.tokens(pointer).toArray(String[]::new)) instanceof YamlScalar scalar
         ? Optional.of(scalar)
         : Optional.empty();
   }
 
-  /** Returns the last step of a JSON pointer; empty for the root. */
+  /** Returns the last token of a JSON pointer, or an empty string for the root. */
   static String name(String pointer) {
     List<String> steps = JsonPointer.tokens(pointer);
     return steps.isEmpty() ? "" : steps.get(steps.size() - 1);
   }
 
-  /** Returns a text without a comment; without its line where nothing else stands on it. */
+  /** Returns an edit that removes a comment, including its line if the comment is alone on it. */
   Optional<Edit> withoutComment(int line, int column) {
     int hash = offset(line, column);
     if (hash < 0 || hash >= text.length() || text.charAt(hash) != '#') {
@@ -67,8 +67,8 @@ final class SourceText {
   }
 
   /**
-   * Returns a text without an entry of a map that has lines of its own, and without the maps that
-   * would be left empty; nothing where the entry shares its line.
+   * Returns an edit that removes a single-line map entry and any parent maps that would become
+   * empty. Returns empty if the entry shares its line or spans several lines.
    */
   Optional<Edit> withoutEntry(String pointer) {
     List<YamlMap.Entry> path = path(pointer);
@@ -94,7 +94,10 @@ final class SourceText {
         && isFirstOnLine(parent);
   }
 
-  /** Returns the entries on the path to a value; none where a list is on it, or nothing there. */
+  /**
+   * Returns the map entries along a pointer, or an empty list if the path crosses a list or does
+   * not exist.
+   */
   private List<YamlMap.Entry> path(String pointer) {
     List<YamlMap.Entry> path = new ArrayList<>();
     YamlNode here = root;
@@ -115,7 +118,9 @@ final class SourceText {
     return key >= start && text.substring(start, key).isBlank();
   }
 
-  /** Returns whether the next line that is not empty belongs to what begins on a line. */
+  /**
+   * Returns whether the next non-blank line continues the entry that starts at the given position.
+   */
   private boolean isContinued(int line, int column) {
     for (int next = line + 1; lineStart(next) < text.length(); next++) {
       String shown = text.substring(lineStart(next), lineEnd(next));
@@ -126,7 +131,7 @@ final class SourceText {
     return false;
   }
 
-  /** Returns the offset of a place, -1 where there is none. */
+  /** Converts a line and column to an offset. Returns -1 if the position does not exist. */
   private int offset(int line, int column) {
     int start = lineStart(line);
     int end = lineEnd(line);
@@ -134,7 +139,9 @@ final class SourceText {
     return isThere ? text.offsetByCodePoints(start, column - 1) : -1;
   }
 
-  /** Returns the offset of a line's first character; the length of the text where it has fewer. */
+  /**
+   * Returns the offset of a line's first character, or the text length if the line does not exist.
+   */
   private int lineStart(int line) {
     int start = 0;
     for (int i = 1; i < line; i++) {

@@ -1,2 +1,2 @@
-/** Fixes kafka.yaml where a single edit resolves a finding. Writes no files. */
+/** Computes automatic fixes for findings in kafka.yaml. This package writes no files. */
 package io.github.kafkak3s.lint.fix;

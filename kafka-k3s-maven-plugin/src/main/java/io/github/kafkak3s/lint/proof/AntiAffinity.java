@@ -9,30 +9,32 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * What keeps a workload's pods apart from others: required anti-affinity, which binds both sides
- * (the scheduler puts no pod where a pod that is there does not want it), and hard topology spread
- * constraints.
+ * Reads the hard scheduling rules that keep pods apart: required pod anti-affinity and topology
+ * spread constraints. Anti-affinity is symmetric, because the scheduler also honours the rules of
+ * pods that are already on a node.
  */
 final class AntiAffinity {
   private static final String REQUIRED = "requiredDuringSchedulingIgnoredDuringExecution";
   private static final int MAX_SKEW = 1_000;
 
   /**
-   * A hard spread constraint.
+   * A hard topology spread constraint.
    *
-   * @param key the label of nodes whose values are to be even
-   * @param pods which pods are counted
-   * @param skew by how many pods they may differ
+   * @param key the topology key
+   * @param pods the selector for the pods that are counted
+   * @param skew the {@code maxSkew}
    */
   record Spread(String key, Selector pods, int skew) {}
 
   private AntiAffinity() {}
 
-  /** Returns whether a pod of one workload refuses to be with a pod of another. */
+  /**
+   * Returns whether {@code workload} has required anti-affinity against the pods of {@code other}.
+   */
   static boolean refuses(Workload workload, Workload other, String topologyKey) {
     for (YamlNode term : workload.podSpec().itemsAt("affinity", "podAntiAffinity", REQUIRED)) {
       boolean isOfKey = term.textAt("topologyKey").equals(topologyKey);
-      // A selector of other namespaces, or of keys that only a running pod knows, is not followed.
+      // Terms with other namespaces or run-time label keys are not supported.
       boolean isPlain = term.at("labelSelector") != null
           && term.at("namespaceSelector") == null
           && term.itemsAt("namespaces").isEmpty()

@@ -3,7 +3,8 @@ package io.github.kafkak3s.lint.proof;
 import java.util.function.ToIntFunction;
 
 /**
- * What a drain of one node takes away at a time: what it holds, as far as the budgets let it go.
+ * Computes which pods a drain of one Kubernetes node can evict at once, within the disruption
+ * budgets.
  */
 final class Drain {
   private final FailureModel model;
@@ -19,10 +20,11 @@ final class Drain {
   }
 
   /**
-   * Returns those of some pods that go at once at worst; null where the cluster finds no nodes.
+   * Returns the worst set of the given pods that one drain can evict at once, or null if the
+   * cluster cannot be scheduled.
    *
-   * @param pods how many of each kind
-   * @param weight how bad it is that pods are away, from 0
+   * @param pods the number of candidate pods in each group
+   * @param weight the non-negative severity of losing a set of pods
    */
   int[] most(int[] pods, ToIntFunction<int[]> weight) {
     take(pods, new int[pods.length], 0, weight);

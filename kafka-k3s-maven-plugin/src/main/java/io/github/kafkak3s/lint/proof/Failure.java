@@ -2,22 +2,22 @@ package io.github.kafkak3s.lint.proof;
 
 import java.util.Locale;
 
-/** What a number of a proof counts. */
+/** The type of failure that a proof counts. */
 public enum Failure {
-  /** Pods that are down at once. */
+  /** Simultaneous pod failures. */
   POD,
-  /** Nodes that fail at once, each with all of its pods. */
+  /** Simultaneous failures of Kubernetes nodes, with all their pods. */
   NODE,
-  /** Zones that fail at once, each with all of its nodes. */
+  /** Simultaneous failures of zones, with all their nodes. */
   ZONE,
   /**
-   * Pods that fail while every workload is being updated, each as many pods at a time as it may.
+   * Pod failures during a rolling update in which every workload restarts as many pods as it may.
    */
   ROLL,
-  /** Pods that fail while one node is drained as far as the disruption budgets let it be. */
+  /** Pod failures during a node drain that evicts as many pods as the disruption budgets allow. */
   DRAIN;
 
-  /** Returns its name in reports. */
+  /** Returns the name used in reports. */
   public String word() {
     return name().toLowerCase(Locale.ROOT);
   }

@@ -7,17 +7,17 @@ import java.util.Optional;
 import java.util.OptionalInt;
 
 /**
- * The properties of a cluster that decide which failures it survives.
+ * The properties of a Kafka cluster that determine which failures it survives.
  *
- * @param kinds its pods; at most 64 kinds
- * @param topology where they may run
- * @param rolling how many pods of each workload an update takes at a time
- * @param evictable how many pods each disruption budget lets go at a time
- * @param topics the topics; empty where they are not known
- * @param voters how many voters the quorum has; empty where it is unknown
- * @param isErased whether voters whose disks are empty are formatted again, so that a majority of
- *     them erases the cluster (measured: two of three elect a leader of an empty log, and the third
- *     throws its own away); empty where it is unknown
+ * @param kinds the groups of interchangeable pods; at most 64
+ * @param topology the Kubernetes nodes and zones that the pods may run on
+ * @param rolling the number of pods that a rolling update restarts at once, per workload
+ * @param evictable the number of simultaneous evictions that each disruption budget allows
+ * @param topics the topic classes, or empty if unknown
+ * @param voters the size of the controller quorum, or empty if unknown
+ * @param isErased whether voters reformat empty disks, so that losing a majority of their disks
+ * erases the cluster; empty if unknown. In a test, two empty voters of three elected a leader and
+ * the third truncated its log
  * @param areRacksKnown whether the racks of the brokers are known
  */
 record FailureModel(
@@ -30,13 +30,13 @@ record FailureModel(
     Optional<Boolean> isErased,
     boolean areRacksKnown) {
 
-  /** Takes a set of pods whose loss breaks something; the array is used again. */
+  /** Receives a set of pods whose loss breaks a promise. The array is reused between calls. */
   @FunctionalInterface
   interface Visitor {
     void visit(int[] pods, Cause cause);
   }
 
-  /** Returns whether all is known that a promise depends on. */
+  /** Returns whether all facts needed to evaluate a promise are known. */
   boolean knows(Promise promise) {
     return switch (promise) {
       case CONTROL -> voters.isPresent();
@@ -47,10 +47,10 @@ record FailureModel(
   }
 
   /**
-   * Visits every set of pods that breaks a promise and of which no pod can be spared, and perhaps
-   * some that hold one of those. What {@link #knows} must be known.
+   * Visits every minimal set of pods whose loss breaks a promise, and possibly some supersets.
+   * Requires that {@link #knows} is true for the promise.
    *
-   * @return whether all were visited
+   * @return whether the enumeration was complete
    */
   boolean breaking(Promise promise, Visitor visitor) {
     SmallestSets sets = new SmallestSets(sizes());
@@ -63,7 +63,7 @@ record FailureModel(
         }
       }
       case READS -> {
-        // Leaders move by a quorum; while every leader stays, none is needed.
+        // Only leader elections need the quorum, so reads break only if a broker fails as well.
         ofQuorum(sets, (pods, cause) -> withBroker(pods, cause, visitor));
         for (Topics each : topics.orElseThrow()) {
           ofTopics(sets, each, each.replicas(), visitor);
@@ -74,7 +74,7 @@ record FailureModel(
           ofQuorum(sets, visitor);
         }
         for (Topics each : topics.orElseThrow()) {
-          // A topic that cannot be made holds nothing.
+          // A topic that cannot be created has no data to lose.
           if (each.replicas() <= brokers()) {
             ofTopics(sets, each, each.replicas(), visitor);
           }
@@ -84,7 +84,7 @@ record FailureModel(
     return !sets.isCut();
   }
 
-  /** A majority of all voters must be there, whoever else is. */
+  /** Visits the smallest sets of voters whose loss leaves the quorum without a majority. */
   private void ofQuorum(SmallestSets sets, Visitor visitor) {
     int all = voters.orElseThrow();
     int majority = all / 2 + 1;
@@ -112,9 +112,9 @@ record FailureModel(
   }
 
   /**
-   * Visits the sets of so many brokers that may all hold a replica of one partition.
+   * Visits the sets of {@code lost} brokers that may all hold a replica of the same partition.
    *
-   * @param lost how many replicas are too many to lose
+   * @param lost the number of lost replicas that breaks the promise
    */
   private void ofTopics(SmallestSets sets, Topics each, int lost, Visitor visitor) {
     int[] inRack = new int[racks()];
@@ -144,7 +144,7 @@ record FailureModel(
     });
   }
 
-  /** Returns how many pods there are of each kind. */
+  /** Returns the number of pods in each group. */
   int[] sizes() {
     int[] sizes = new int[kinds.size()];
     for (int kind = 0; kind < sizes.length; kind++) {
@@ -153,7 +153,7 @@ record FailureModel(
     return sizes;
   }
 
-  /** Returns how many brokers there are. */
+  /** Returns the number of brokers. */
   int brokers() {
     int brokers = 0;
     for (PodGroup kind : kinds) {

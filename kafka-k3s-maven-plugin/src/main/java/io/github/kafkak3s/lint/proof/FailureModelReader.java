@@ -20,7 +20,7 @@ import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.Set;
 
-/** Reads the failure model of a cluster. */
+/** Builds the failure model of a Kafka cluster from its manifests. */
 final class FailureModelReader {
   private static final String RACK = "broker.rack";
 
@@ -44,7 +44,9 @@ final class FailureModelReader {
     this.voterIds = cluster.voters().isPresent() ? cluster.voters().get().ids() : Set.of();
   }
 
-  /** Returns why the cluster cannot be proved; empty where it can. */
+  /**
+   * Returns the reason why fault tolerance cannot be proved for the cluster, or empty if it can.
+   */
   Optional<String> gap() {
     Set<Integer> ids = new HashSet<>();
     for (KafkaNode node : cluster.nodes()) {
@@ -73,7 +75,9 @@ final class FailureModelReader {
     return cluster.brokers().isEmpty() ? Optional.of("no broker is known") : Optional.empty();
   }
 
-  /** Returns what leaves open how many failures the cluster survives, though nodes are known. */
+  /**
+   * Returns the unknowns that leave fault tolerance undetermined even though all nodes are known.
+   */
   List<Unresolved> unknowns() {
     List<Unresolved> unknowns = new ArrayList<>();
     if (gap().isPresent()) {
@@ -86,7 +90,7 @@ final class FailureModelReader {
         unknowns.add(
             new Unresolved(
                 servers.get().keyPlace(),
-                "which nodes vote: without controller.quorum.voters only the disks of the controllers tell"));
+                "which nodes vote: without controller.quorum.voters the voters are recorded only on the disks of the controllers"));
       }
     }
     for (KafkaNode node : cluster.controllers()) {
@@ -99,7 +103,7 @@ final class FailureModelReader {
     return unknowns;
   }
 
-  /** Returns the model; empty where the cluster has too many kinds of pods or nodes. */
+  /** Returns the model, or empty if the cluster has too many groups of pods or Kubernetes nodes. */
   Optional<FailureModel> read() {
     Map<List<Object>, List<KafkaNode>> alike = new LinkedHashMap<>();
     for (KafkaNode node : cluster.nodes()) {
@@ -144,7 +148,9 @@ final class FailureModelReader {
             areRacksKnown()));
   }
 
-  /** Returns whether only the default factor is 1, and no topic is known to get it. */
+  /**
+   * Returns whether {@code default.replication.factor} is 1 but no known topic uses that default.
+   */
   private boolean hasUnusedFactor() {
     for (KafkaNode broker : cluster.brokers()) {
       if (broker.declared().number("default.replication.factor").orElse(0L) != 1
@@ -156,7 +162,10 @@ final class FailureModelReader {
     return cluster.brokers().size() > 1;
   }
 
-  /** Of several clusters none is known to be the one that a script talks to. */
+  /**
+   * Returns the topics that the bundle creates. With several clusters, their target is unknown, so
+   * none is returned.
+   */
   private List<TopicCall> made() {
     List<TopicCall> made = new ArrayList<>();
     if (bundle.clusters().size() == 1) {
@@ -189,7 +198,7 @@ final class FailureModelReader {
     return found;
   }
 
-  /** Returns how many voters there are, where all of them are controllers that are seen. */
+  /** Returns the number of voters, or empty unless every voter is a controller in the bundle. */
   private OptionalInt voters() {
     int seen = 0;
     for (KafkaNode node : cluster.controllers()) {

@@ -7,10 +7,10 @@ import java.util.stream.Stream;
 /**
  * A smallest set of failures that breaks a promise.
  *
- * @param size how many failures it takes; 0 where it is broken without any, in a roll or drain by
- *     what that takes away itself
- * @param planned the pods that a roll or a drain takes away
- * @param failed the pods that go with each failure
+ * @param size the number of failures; 0 if the promise is always broken, or is broken by the
+ * rolling update or drain alone
+ * @param planned the pods that a rolling update or drain takes down
+ * @param failed the pods lost in each failure
  */
 public record MinimalFailure(
     int size, List<String> planned, List<List<String>> failed, Cause cause) {
@@ -21,7 +21,9 @@ public record MinimalFailure(
     failed = List.copyOf(failed);
   }
 
-  /** Returns how many failures are survived; -1 where it is broken without any. */
+  /**
+   * Returns the number of failures tolerated, or -1 if the promise is broken without any failure.
+   */
   public int tolerated() {
     return size - 1;
   }
@@ -32,10 +34,10 @@ public record MinimalFailure(
   }
 
   /**
-   * Says in words what it takes: {@code when kafka-1 and kafka-2 are down}.
+   * Describes the failure, such as {@code when kafka-1 and kafka-2 are down}.
    *
-   * @param failure what fails
-   * @param areDisksLost whether what fails loses its disks
+   * @param failure the type of failure
+   * @param areDisksLost whether the failed pods also lose their disks
    */
   String when(Failure failure, boolean areDisksLost) {
     String names = phrase(failed.stream().flatMap(List::stream).toList());
@@ -61,7 +63,7 @@ public record MinimalFailure(
     };
   }
 
-  /** Returns names as a phrase: {@code kafka-1 and kafka-2}; long lists are cut. */
+  /** Joins names into a phrase such as {@code kafka-1 and kafka-2}. Long lists are truncated. */
   public static String phrase(List<String> names) {
     return names.size() > MAX_NAMES + 1
         ? String.join(", ", names.subList(0, MAX_NAMES)) + " and " + (names.size() - MAX_NAMES)

@@ -8,10 +8,10 @@ import java.util.Optional;
 import java.util.Set;
 
 /**
- * The zones and nodes that a workload's pods are bound to.
+ * The zones and Kubernetes nodes that a workload's pods are restricted to.
  *
- * @param zones the zones; empty for any
- * @param nodes the names of nodes; empty for any
+ * @param zones the allowed zones, or empty for any zone
+ * @param nodes the allowed node names, or empty for any node
  */
 record NodeAffinity(Optional<Set<String>> zones, Optional<Set<String>> nodes) {
   static final String ZONE = NodeRequirements.ZONE;

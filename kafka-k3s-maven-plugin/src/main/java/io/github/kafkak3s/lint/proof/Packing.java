@@ -8,8 +8,9 @@ import java.util.List;
 import java.util.Map;
 
 /**
- * Packs pods into as few nodes or zones as nothing forbids, the cluster's other pods placed as
- * well: the worst that a scheduler may do. Tries everything, up to a bound.
+ * Finds the worst-case pod placement: the fewest Kubernetes nodes or zones that the scheduling
+ * rules allow for a set of pods, while the cluster's other pods still fit. The search is exhaustive
+ * up to a step limit.
  */
 final class Packing {
   private static final int MAX_STEPS = 50_000;
@@ -21,28 +22,28 @@ final class Packing {
   private boolean isCut;
 
   /**
-   * Makes a packing.
+   * Creates a search over a topology.
    *
-   * @param topology where pods may run
-   * @param all how many pods of each kind the cluster has
+   * @param topology the nodes and zones that pods may run on
+   * @param all the number of pods in each group of the cluster
    */
   Packing(Topology topology, int[] all) {
     this.topology = topology;
     this.all = all.clone();
   }
 
-  /** Returns whether something was not tried to its end. */
+  /** Returns whether any search hit its limit and so may be incomplete. */
   boolean isCut() {
     return isCut;
   }
 
   /**
-   * Returns what each of the fewest nodes holds that can run all of these pods at once.
+   * Places the given pods on as few Kubernetes nodes as possible.
    *
-   * @param pods how many of each kind
-   * @param most how many nodes at most
-   * @return numbers of pods of each kind for each node; null where it takes more, or where the
-   *     cluster finds no nodes at all
+   * @param pods the number of pods from each group
+   * @param most the maximum number of nodes to use
+   * @return the pod counts per group for each node, or null if more nodes are needed or the cluster
+   * cannot be scheduled
    */
   List<int[]> nodes(int[] pods, int most) {
     Search search = new Search(pods, -1L, most, false);
@@ -51,7 +52,7 @@ final class Packing {
     return search.best;
   }
 
-  /** Returns whether one node can run all of these pods at once. */
+  /** Returns whether all the given pods can run on one Kubernetes node. */
   boolean isOneNode(int[] pods) {
     Boolean known = together.get(IntBuffer.wrap(pods));
     if (known == null) {
@@ -61,7 +62,10 @@ final class Packing {
     return known;
   }
 
-  /** Returns what {@link #nodes} returns, for zones. */
+  /**
+   * Places the given pods in as few zones as possible. The result has the same form as for {@link
+   * #nodes}.
+   */
   List<int[]> zones(int[] pods, int most) {
     int zones = topology.zones().size();
     if (zones > MAX_ZONES) {
@@ -107,7 +111,7 @@ final class Packing {
     return zones;
   }
 
-  /** Puts one pod after the other on a node that is in use, or on a new one. */
+  /** A backtracking search that places each pod on a node already in use or on a new node. */
   private final class Search {
     private final int[] order;
     private final int chosen;
@@ -123,15 +127,15 @@ final class Packing {
     private List<Integer> bestGround;
 
     /**
-     * Makes a search.
+     * Creates a search.
      *
-     * @param pods the pods whose nodes count
-     * @param allowed the nodes that they are put on, as bits
-     * @param most how many nodes they may take
-     * @param isAnyEnough whether the first way to do it is enough
+     * @param pods the pods whose nodes are counted
+     * @param allowed a bit set of the node groups that these pods may use
+     * @param most the maximum number of nodes for these pods
+     * @param isAnyEnough whether to stop at the first solution
      */
     Search(int[] pods, long allowed, int most, boolean isAnyEnough) {
-      // Nodes that are not counted have room for all that is left.
+      // If the nodes are unknown, assume that the remaining pods always fit.
       int[] rest = new int[all.length];
       for (int kind = 0; kind < all.length && topology.isKnown(); kind++) {
         rest[kind] = all[kind] - pods[kind];
@@ -153,11 +157,11 @@ final class Packing {
     }
 
     /**
-     * Puts the rest.
+     * Places the remaining pods.
      *
-     * @param next the pod to put
-     * @param first the first node in use to try: pods of one kind need no second order
-     * @return whether the search is over
+     * @param next the index of the next pod
+     * @param first the first used node to try; this skips permutations of interchangeable pods
+     * @return whether the search is finished
      */
     boolean put(int next, int first) {
       boolean isCounted = next < chosen;
@@ -165,7 +169,7 @@ final class Packing {
         return steps < 0;
       }
       if (next == chosen) {
-        // What is tried from here on decides only whether the others find a node.
+        // The rest of the search only checks that the other pods can be scheduled.
         List<int[]> found = new ArrayList<>(held.size());
         for (int[] each : held) {
           found.add(each.clone());
@@ -219,7 +223,7 @@ final class Packing {
       return isOver;
     }
 
-    /** Adds a pod to what a node holds, if nothing forbids it. */
+    /** Adds a pod to a node. Returns false if a scheduling rule forbids it. */
     private boolean add(int node, int[] pods, int kind) {
       int zone = topology.nodes().get(node).zone();
       if (isRefused(pods, topology.nodeConflicts()[kind])

@@ -3,16 +3,16 @@ package io.github.kafkak3s.lint.proof;
 import java.util.List;
 
 /**
- * Pods that no failure tells apart: any of them may stand for any other.
+ * A group of pods that are interchangeable in the failure model.
  *
- * @param pods their names; at least one
- * @param isBroker whether they store partitions
- * @param isVoter whether they vote in the quorum
- * @param rack the number of their rack as Kafka places replicas; brokers without one share one
- * @param workload the number of what makes them
- * @param isVolatile whether their data goes with the pod, as on an emptyDir
- * @param budget the number of the disruption budget that covers them, {@link #FREE} or
- *     {@link #BOUND}
+ * @param pods the pod names; never empty
+ * @param isBroker whether the pods are brokers
+ * @param isVoter whether the pods are quorum voters
+ * @param rack the index of the pods' rack; brokers without a rack share one index
+ * @param workload the index of the pods' workload
+ * @param isVolatile whether data is lost when a pod is deleted, as with an emptyDir
+ * @param budget the index of the disruption budget that selects the pods, {@link #FREE} or {@link
+ * #BOUND}
  */
 record PodGroup(
     List<String> pods,
@@ -22,17 +22,17 @@ record PodGroup(
     int workload,
     boolean isVolatile,
     int budget) {
-  /** No budget covers them: a drain takes them at once. */
+  /** No disruption budget selects the pods, so a drain can evict them all at once. */
   static final int FREE = -1;
 
-  /** Several budgets cover them: they cannot be evicted at all. */
+  /** Several disruption budgets select the pods, so Kubernetes refuses to evict them. */
   static final int BOUND = -2;
 
   PodGroup {
     pods = List.copyOf(pods);
   }
 
-  /** Returns how many there are. */
+  /** Returns the number of pods in the group. */
   int size() {
     return pods.size();
   }

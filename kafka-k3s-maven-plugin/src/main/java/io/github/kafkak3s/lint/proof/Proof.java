@@ -19,25 +19,23 @@ import java.util.Set;
 import java.util.function.Function;
 
 /**
- * Which failures one cluster survives: for each promise and each sort of failure the smallest set
- * that breaks it, over every placement of replicas that Kafka may choose and every placement of
- * pods that nothing forbids. Exact; what depends on something unknown is absent.
+ * The fault-tolerance proof of one Kafka cluster. For each promise and type of failure, it gives
+ * the smallest failure that breaks the promise, over all possible replica and pod placements.
+ * Results are exact; any result that depends on unknown values is omitted.
  *
- * @param file the file of the first of its workloads; the kustomization of another directory that
- *     builds it
- * @param cluster namespace and name of that workload, {@code kafka/kafka}; the name where no
- *     namespace is written
- * @param brokers how many brokers it has
- * @param controllers how many controllers it has
- * @param others how many of its pods have an unknown role
- * @param isForAllTopics whether existing topics get as many replicas as new ones
+ * @param file the file of the cluster's first workload, or the overlay kustomization that builds it
+ * @param cluster the namespace and name of that workload, such as {@code kafka/kafka}; an
+ * unspecified namespace is omitted
+ * @param brokers the number of brokers
+ * @param controllers the number of controllers
+ * @param others the number of pods with unknown roles
+ * @param isForAllTopics whether existing topics get the same replication factor as new topics
  * @param waitsForReplicas whether updates and drains wait until a restarted broker is in sync
- * @param keys the URL where brokers get the keys of a provider of tokens, once, while they start;
- *     empty for none
- * @param blockers what errors make of it before anything fails, {@code does not start (KK5001)};
- *     empty where it may start and replicate
- * @param gap why nothing can be said; empty where something can
- * @param breaks the smallest failures of each promise; none where nothing can be said
+ * @param keys the OAuth JWKS URL that brokers must reach at startup, or an empty string
+ * @param blockers the effect of lint errors on the cluster, such as {@code does not start
+ * (KK5001)}, or an empty string
+ * @param gap the reason why no proof is possible, or an empty string
+ * @param breaks the smallest failures that break each promise; empty if no proof is possible
  */
 public record Proof(
     String file,
@@ -62,15 +60,15 @@ public record Proof(
     breaks = Collections.unmodifiableMap(breaks);
   }
 
-  /** Returns the proofs of the clusters of a bundle as if each of them started. */
+  /** Returns the proofs for a bundle's clusters, assuming that each cluster starts. */
   public static List<Proof> of(ManifestModel bundle) {
     return of(bundle, cluster -> "");
   }
 
   /**
-   * Returns the proofs of the clusters of a bundle; none of those that ZooKeeper runs.
+   * Returns the proofs for a bundle's clusters, skipping clusters in ZooKeeper mode.
    *
-   * @param blockers returns what errors make of a cluster before anything fails
+   * @param blockers describes the effect of lint errors on a cluster
    */
   public static List<Proof> of(ManifestModel bundle, Function<KafkaCluster, String> blockers) {
     List<Proof> proofs = new ArrayList<>();
@@ -82,10 +80,7 @@ public record Proof(
     return proofs;
   }
 
-  /**
-   * Returns what the bundle leaves open that the proofs of its clusters depend on, beyond what
-   * {@link ManifestModel#unknowns} says.
-   */
+  /** Returns the unknowns that affect the proofs, in addition to {@link ManifestModel#unknowns}. */
   public static List<Unresolved> unknowns(ManifestModel bundle) {
     Set<Unresolved> unknowns = new LinkedHashSet<>();
     for (KafkaCluster cluster : bundle.clusters()) {
@@ -142,19 +137,21 @@ public record Proof(
     return breaks;
   }
 
-  /** Returns the smallest failure of a sort that breaks a promise; empty where it is unknown. */
+  /** Returns the smallest failure of a type that breaks a promise, or empty if unknown. */
   public Optional<MinimalFailure> smallest(Promise promise, Failure failure) {
     return Optional.ofNullable(breaks.getOrDefault(promise, Map.of()).get(failure));
   }
 
-  /** Says that one in words: {@code writes stop when kafka-1 and kafka-2 are down}. */
+  /**
+   * Describes the smallest failure, such as {@code writes stop when kafka-1 and kafka-2 are down}.
+   */
   public String sentence(Promise promise, Failure failure) {
     return ProofSentences.sentence(promise, failure, smallest(promise, failure).orElseThrow());
   }
 
   /**
-   * Says what breaks the cluster, in a few lines: {@code writes and reads stop when …}; and of
-   * which topics, where some may have fewer replicas than others.
+   * Describes the failures that break the cluster, such as {@code writes and reads stop when …}.
+   * Adds caveats about existing topics and the OAuth provider if they apply.
    */
   public List<String> sentences() {
     List<String> sentences = new ArrayList<>(ProofSentences.sentences(breaks));
@@ -164,7 +161,7 @@ public record Proof(
       sentences.add(SCOPE);
     }
     if (!keys.isEmpty()) {
-      sentences.add("no broker starts while the provider of tokens does not respond: " + keys);
+      sentences.add("no broker starts while the OAuth token provider is unreachable: " + keys);
     }
     return List.copyOf(sentences);
   }

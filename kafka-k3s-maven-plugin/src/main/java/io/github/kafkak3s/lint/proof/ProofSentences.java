@@ -8,14 +8,17 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 
-/** A proof in words. */
+/** Formats the results of a fault-tolerance proof as sentences. */
 final class ProofSentences {
-  /** What a quorum does that people notice. */
+  /** The user-visible function that stops when the quorum is lost. */
   private static final String ELECTION = "leader election";
 
   private ProofSentences() {}
 
-  /** Says what breaks a promise: {@code writes stop when a-1 and a-2 are down}. */
+  /**
+   * Describes a failure that breaks a promise, such as {@code writes stop when a-1 and a-2 are
+   * down}.
+   */
   static String sentence(Promise promise, Failure failure, MinimalFailure smallest) {
     String broken =
         promise == Promise.DURABILITY ? "acknowledged records are lost" : stop(List.of(promise));
@@ -23,8 +26,8 @@ final class ProofSentences {
   }
 
   /**
-   * Says what the smallest failures of a cluster are: for each promise the fewest pods, and of the
-   * other failures those that break it sooner.
+   * Describes the smallest pod failure for each promise, and any other type of failure that breaks
+   * the promise sooner.
    */
   static List<String> sentences(Map<Promise, Map<Failure, MinimalFailure>> breaks) {
     List<String> sentences = new ArrayList<>();
@@ -50,7 +53,10 @@ final class ProofSentences {
     return sentences;
   }
 
-  /** Names the topics that break; which pods the quorum lacks is said already. */
+  /**
+   * Names the affected topics. Returns an empty string for the quorum, since the sentence already
+   * names its pods.
+   */
   private static String cause(MinimalFailure smallest) {
     return smallest.cause().isQuorum() ? "" : " (" + smallest.cause().what() + ")";
   }
@@ -59,19 +65,19 @@ final class ProofSentences {
     MinimalFailure pods = found.get(Failure.POD);
     MinimalFailure smallest = found.get(failure);
     if (smallest == null || pods == null || failure == Failure.POD) {
-      // What never works is said in the first line about the cluster.
+      // A promise that is broken without any failure is reported in the headline instead.
       return smallest != null && (failure != Failure.POD || smallest.size() > 0);
     }
     boolean isSooner = switch (failure) {
-      // What takes one pod alone breaks by any event, and is said already.
+      // If the loss of one pod already breaks the promise, updates and drains add no information.
       case ROLL, DRAIN ->
         smallest.size() == 0 && (pods.size() > 1 || !smallest.pods().equals(pods.pods()));
-      // A zone takes its nodes along: said only where fewer zones than nodes break it.
+      // A zone failure includes its nodes, so report it only if it takes fewer zones than nodes.
       case ZONE ->
         smallest.size() < pods.size()
             && (found.get(Failure.NODE) == null
                 || smallest.size() < found.get(Failure.NODE).size());
-      // Which pods a node may run together is said once, not of each promise.
+      // Pods that may share a node are reported once, not per promise.
       default ->
         smallest.size() < pods.size()
             && !Set.copyOf(smallest.pods()).equals(Set.copyOf(pods.pods()));

@@ -7,10 +7,11 @@ import java.util.List;
 import java.util.Map;
 
 /**
- * Finds the smallest failures that break one promise: goes through every smallest set of pods that
- * breaks it and sees how few failures can take just these away. Where nodes are not known it counts
- * twice, as if pods shared them wherever nothing forbids it and as if none shared one; what differs
- * is not known.
+ * Finds the smallest failures that break one promise. For every minimal set of pods that breaks the
+ * promise, it computes the fewest failures that take down those pods.
+ *
+ * <p>If the Kubernetes nodes are unknown, it computes both the worst case (pods share nodes
+ * wherever allowed) and the best case (no sharing). A result is reported only if the two agree.
  */
 final class Prover {
   private final FailureModel model;
@@ -25,7 +26,7 @@ final class Prover {
     this.packing = new Packing(model.topology(), model.sizes());
   }
 
-  /** Returns the smallest failures of each sort; what is not known is absent. */
+  /** Returns the smallest failure of each type, omitting unknown results. */
   static Map<Failure, MinimalFailure> smallest(FailureModel model, Promise promise) {
     Map<Failure, MinimalFailure> known = new EnumMap<>(Failure.class);
     if (!model.knows(promise)) {
@@ -45,7 +46,10 @@ final class Prover {
     return known;
   }
 
-  /** Racks decide which replicas fail together, and nothing about how many may. */
+  /**
+   * Returns whether a result is reliable. Racks affect which replicas fail together, but not how
+   * many pods may fail.
+   */
   private boolean isJudged(Failure failure) {
     return failure == Failure.POD
         || !packing.isCut() && (promise == Promise.CONTROL || model.areRacksKnown());
@@ -75,7 +79,7 @@ final class Prover {
     sure.put(failure, Math.min(size, sure.getOrDefault(failure, size)));
   }
 
-  /** Returns how many failures would be news. */
+  /** Returns the largest failure count that would improve on the best result so far. */
   private static int below(Integer known) {
     return known == null ? Topology.ANY_NUMBER : known - 1;
   }
@@ -117,7 +121,7 @@ final class Prover {
     }
   }
 
-  /** Sees what is left to fail beside what is away by intent. */
+  /** Records how many more pods must fail while a rolling update or drain has taken others down. */
   private void seePlanned(Failure failure, int[] pods, int total, int[] away, Cause cause) {
     int[] planned = missing(away, cause);
     int count = Packing.sum(planned);
@@ -131,9 +135,9 @@ final class Prover {
   }
 
   /**
-   * Returns those of the pods that are away by intent that a promise misses. For durability their
-   * disks are still there: what is acknowledged meanwhile is not on them, but on as many others as
-   * an acknowledgement waits for; and a voter that comes back remembers.
+   * Returns the pods in planned downtime that count against the promise. For durability, their
+   * disks are intact: they lack only the records acknowledged meanwhile, which are on at least
+   * {@code min.insync.replicas} other brokers, and a returning voter still has its log.
    */
   private int[] missing(int[] away, Cause cause) {
     int[] missing = away.clone();
@@ -148,7 +152,7 @@ final class Prover {
     return missing;
   }
 
-  /** Returns those of some pods that an update takes away together. */
+  /** Returns the subset of the given pods that a rolling update can take down at once. */
   private int[] rolled(int[] pods) {
     int[] left = model.rolling().clone();
     int[] rolled = new int[pods.length];
@@ -172,7 +176,7 @@ final class Prover {
     return singles;
   }
 
-  /** Gives pods their names: the first ones of each kind. */
+  /** Converts pod counts to names, using the first pods of each group. */
   private MinimalFailure named(int size, int[] planned, List<int[]> failed, Cause cause) {
     int[] next = new int[planned.length];
     List<String> away = names(planned, next);

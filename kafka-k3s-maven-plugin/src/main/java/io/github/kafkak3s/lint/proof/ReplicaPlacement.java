@@ -1,11 +1,12 @@
 package io.github.kafkak3s.lint.proof;
 
 /**
- * Which brokers may hold the replicas of one partition, as Kafka's StripedReplicaPlacer chooses
- * them: one from each rack that has any left, round after round; which racks come last, and which
- * brokers of a rack, may turn out in any way. Brokers without a rack make up one. Kafka needs more
- * partitions than brokers to come to every such choice, or brokers that are away while a topic is
- * made.
+ * Models which brokers may hold the replicas of one partition under Kafka's StripedReplicaPlacer.
+ * In each round, the placer picks one broker from every rack that has brokers left. The order of
+ * racks and of brokers is arbitrary, and brokers without a rack form one rack.
+ *
+ * <p>Every such placement can occur if there are more partitions than brokers, or if brokers are
+ * down when a topic is created.
  */
 final class ReplicaPlacement {
   private final int[] most;
@@ -13,9 +14,9 @@ final class ReplicaPlacement {
   private final int last;
 
   /**
-   * Makes the placement of a topic.
+   * Creates the placement model for a topic.
    *
-   * @param brokers how many brokers each rack has
+   * @param brokers the number of brokers in each rack
    * @param replicas the replication factor, at most the number of brokers
    */
   ReplicaPlacement(int[] brokers, int replicas) {
@@ -35,7 +36,7 @@ final class ReplicaPlacement {
     }
   }
 
-  /** Returns how many racks have brokers left after some rounds. */
+  /** Returns the number of racks that have brokers left after the given number of rounds. */
   private static int left(int[] brokers, int rounds) {
     int left = 0;
     for (int size : brokers) {
@@ -45,9 +46,9 @@ final class ReplicaPlacement {
   }
 
   /**
-   * Returns whether one partition may have so many of its replicas in each rack, or more.
+   * Returns whether one partition may have at least the given number of replicas in each rack.
    *
-   * @param inRack numbers of replicas by rack
+   * @param inRack the number of replicas per rack
    */
   boolean mayHold(int[] inRack) {
     int ofLastRound = 0;

@@ -4,13 +4,13 @@ import io.github.kafkak3s.manifests.objects.PodShare;
 import io.github.kafkak3s.manifests.objects.Workload;
 import java.util.OptionalInt;
 
-/** How many pods an update takes at a time. */
+/** Computes how many pods a rolling update takes down at once. */
 public final class RollingUpdate {
   private RollingUpdate() {}
 
   /**
-   * Returns how many pods of a workload an update takes at a time (Kubernetes pages "StatefulSets",
-   * "Deployments"). Updates ask no disruption budget.
+   * Returns how many pods of a workload a rolling update takes down at once. Rolling updates ignore
+   * disruption budgets. See "StatefulSets" and "Deployments" in the Kubernetes documentation.
    */
   public static int podsAtOnce(Workload workload) {
     int pods = workload.replicas();

@@ -3,35 +3,35 @@ package io.github.kafkak3s.lint.proof;
 import java.util.function.Consumer;
 
 /**
- * Enumerates sets of pods by how many pods of each kind they hold, which is all that tells sets
- * apart. Bounded: gives up where there are too many.
+ * Enumerates sets of pods, represented as pod counts per group because pods in a group are
+ * interchangeable. Stops at a fixed limit.
  */
 final class SmallestSets {
-  /** How many sets are looked at for one promise. */
+  /** The maximum number of sets examined per promise. */
   static final int MAX_SETS = 200_000;
 
   private final int[] sizes;
   private int left = MAX_SETS;
 
   /**
-   * Makes an enumeration.
+   * Creates an enumeration.
    *
-   * @param sizes how many pods each kind has
+   * @param sizes the number of pods in each group
    */
   SmallestSets(int[] sizes) {
     this.sizes = sizes.clone();
   }
 
-  /** Returns whether there were too many sets, so that some were left out. */
+  /** Returns whether the limit was reached, so that some sets were skipped. */
   boolean isCut() {
     return left < 0;
   }
 
   /**
-   * Visits every set of a size; the array is used again.
+   * Visits every set of the given size. The array passed to the visitor is reused.
    *
-   * @param kinds the kinds to choose from, as bits
-   * @param total how many pods
+   * @param kinds a bit set of the groups to choose from
+   * @param total the number of pods in each set
    */
   void each(long kinds, int total, Consumer<int[]> visitor) {
     each(kinds, total, 0, new int[sizes.length], visitor);

@@ -11,15 +11,14 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * Topics of one kind: how many replicas each partition has, and how many of them in sync an
- * acknowledgement waits for. Kafka takes a minimum above the factor for the factor.
+ * A class of topics with the same replication factor and {@code min.insync.replicas}.
  *
- * @param name what they are called in messages
- * @param replicas the replication factor, from 1
- * @param minIsr the effective min.insync.replicas, from 1 to the factor
+ * @param name the description used in messages
+ * @param replicas the replication factor, at least 1
+ * @param minIsr the effective {@code min.insync.replicas}, between 1 and the replication factor
  */
 public record Topics(String name, int replicas, int minIsr) {
-  /** What topics are called that nothing else is said of. */
+  /** The description of topics that use the default settings. */
   public static final String DEFAULT = "default topics";
 
   private static final String FACTOR = "default.replication.factor";
@@ -27,31 +26,33 @@ public record Topics(String name, int replicas, int minIsr) {
   private static final String AUTO_CREATE = "auto.create.topics.enable";
   private static final int MAX_REPLICAS = 10_000;
 
-  /** Takes a minimum as Kafka does. */
+  /** Caps {@code minIsr} at the replication factor, as Kafka does. */
   public Topics {
     minIsr = Math.max(1, Math.min(minIsr, replicas));
   }
 
   /**
-   * Returns the topics that a cluster makes by itself or by default, of those that fail alike the
-   * first; where nodes disagree, in each way. Empty where something about them is not known. The
-   * one of share groups is left out: no consumer needs it but those of a share group.
+   * Returns the distinct classes of default and internal topics, or empty if their settings are
+   * unknown. If nodes disagree, every variant is included. The share group state topic is omitted,
+   * because only share consumers need it.
    *
-   * <p>A topic that is created by request gets the controller's default factor, one that is created
-   * by use the broker's; with eligible leader replicas the controllers' minimum counts, before 4.1
-   * the one of the partition's leader.
+   * <p>Explicitly created topics use the controller's default replication factor, and auto-created
+   * topics use the broker's. With Eligible Leader Replicas, the controllers' {@code
+   * min.insync.replicas} applies; before Kafka 4.1, the partition leader's value applies.
    *
-   * @param kept the minimum in sync that the running cluster keeps, whatever its files say
+   * @param kept the {@code min.insync.replicas} in effect on the running cluster, which overrides
+   * the manifests
    */
   public static Optional<List<Topics>> of(KafkaCluster cluster, Optional<Integer> kept) {
     return of(cluster, kept, List.of(), true);
   }
 
   /**
-   * Returns those and the topics that scripts of the bundle make with replicas of their own.
+   * Returns the default and internal topic classes, plus the topics that the bundle creates with
+   * their own settings.
    *
-   * @param made the calls that make topics in this cluster
-   * @param hasDefaults whether any topic gets the default factor
+   * @param made the commands that create topics in this cluster
+   * @param hasDefaults whether any topic uses the default replication factor
    */
   static Optional<List<Topics>> of(
       KafkaCluster cluster, Optional<Integer> kept, List<TopicCall> made, boolean hasDefaults) {
@@ -62,7 +63,7 @@ public record Topics(String name, int replicas, int minIsr) {
       for (TopicCall call : made) {
         long replicas = call.factor()
             .orElse(call.minIsr().isPresent() ? (long) topics.get().get(0).replicas() : 0L);
-        // More than there are brokers: Kafka refuses it, which is KK3006.
+        // Kafka rejects a factor above the broker count; KK3006 reports that.
         if (replicas > 0 && replicas <= cluster.brokers().size()) {
           long own = Math.min(call.minIsr().orElse((long) least.get()), replicas);
           String name =
@@ -83,8 +84,8 @@ public record Topics(String name, int replicas, int minIsr) {
       }
       least.add(number.get());
     }
-    // None: the controllers that decide are in another bundle.
-    // The greater minimum is the worse one for writes, and reads and disks do not ask for it.
+    // The list is empty if the controllers are in another bundle. Otherwise use the highest value:
+    // it is the worst case for writes and does not affect reads or durability.
     return least.isEmpty()
         ? Optional.empty()
         : Optional.of(Collections.max(least).intValue());
@@ -97,7 +98,7 @@ public record Topics(String name, int replicas, int minIsr) {
       if (factor.isEmpty()) {
         return Optional.empty();
       }
-      // A broker's default counts where topics are made by use.
+      // A broker's default applies only to auto-created topics.
       if (hasDefaults
           && (node.isController() || node.declared().flag(AUTO_CREATE).orElse(true))) {
         keep(new Topics(DEFAULT, factor.get().intValue(), minIsr), topics);
@@ -127,9 +128,9 @@ public record Topics(String name, int replicas, int minIsr) {
   }
 
   /**
-   * Adds an internal topic.
+   * Adds an internal topic. Returns false if its settings are unknown.
    *
-   * @param minIsr the minimum in sync; 0 where the topic has an option of its own for it
+   * @param minIsr the {@code min.insync.replicas}, or 0 to read the topic's own config property
    */
   private static boolean add(
       List<Topics> topics, String name, Options options, String prefix, int minIsr) {
@@ -143,7 +144,7 @@ public record Topics(String name, int replicas, int minIsr) {
     return isKnown;
   }
 
-  /** Keeps the first topics of those that fail alike. */
+  /** Adds a topic class unless the list already has one with the same settings. */
   private static void keep(Topics one, List<Topics> topics) {
     for (Topics known : topics) {
       if (known.replicas == one.replicas && known.minIsr == one.minIsr) {

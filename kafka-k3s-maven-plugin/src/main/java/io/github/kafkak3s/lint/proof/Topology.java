@@ -3,17 +3,17 @@ package io.github.kafkak3s.lint.proof;
 import java.util.List;
 
 /**
- * Where pods may run.
+ * The Kubernetes nodes and zones that pods may run on, with the scheduling constraints.
  *
- * @param nodes the nodes, alike ones together; at most 64 kinds of nodes
- * @param zones the names of the zones
- * @param isKnown whether the nodes are known; else only what the pods themselves ask for is
- * @param runsOn for each kind of pods the nodes that take it, as bits
- * @param nodeConflicts for each kind of pods those that it never shares a node with, itself perhaps
- *     among them, as bits
- * @param zoneConflicts the same for zones
- * @param nodeCaps how many pods one node takes at most
- * @param zoneCaps how many pods one zone takes at most
+ * @param nodes the groups of equivalent nodes; at most 64
+ * @param zones the zone names
+ * @param isKnown whether the nodes are known; otherwise only the pods' own constraints are known
+ * @param runsOn for each pod group, a bit set of the node groups that accept it
+ * @param nodeConflicts for each pod group, a bit set of the pod groups it cannot share a node with,
+ * possibly including itself
+ * @param zoneConflicts for each pod group, a bit set of the pod groups it cannot share a zone with
+ * @param nodeCaps the limits on pods per node
+ * @param zoneCaps the limits on pods per zone
  */
 record Topology(
     List<NodeGroup> nodes,
@@ -24,22 +24,22 @@ record Topology(
     long[] zoneConflicts,
     List<Cap> nodeCaps,
     List<Cap> zoneCaps) {
-  /** As many as needed. */
+  /** An unlimited count. */
   static final int ANY_NUMBER = Integer.MAX_VALUE;
 
   /**
-   * Nodes that are alike.
+   * A group of equivalent Kubernetes nodes.
    *
-   * @param zone the number of their zone; -1 for none, or one that is not known
-   * @param count how many there are
+   * @param zone the index of their zone, or -1 if there is none or it is unknown
+   * @param count the number of nodes
    */
   record NodeGroup(int zone, int count) {}
 
   /**
-   * A bound on how many pods of some kinds share a node or a zone.
+   * A limit on how many pods of certain groups may share a node or zone.
    *
-   * @param kinds the kinds as bits
-   * @param most how many of their pods
+   * @param kinds a bit set of the pod groups
+   * @param most the maximum number of pods
    */
   record Cap(long kinds, int most) {
     boolean admits(int[] pods) {
@@ -59,7 +59,7 @@ record Topology(
     return bits;
   }
 
-  /** Returns whether every node that takes pods of a kind is in a zone that is known. */
+  /** Returns whether every node that accepts a pod group is in a known zone. */
   boolean isInZones(int kind) {
     for (long left = runsOn[kind]; left != 0; left &= left - 1) {
       if (nodes.get(Long.numberOfTrailingZeros(left)).zone() < 0) {

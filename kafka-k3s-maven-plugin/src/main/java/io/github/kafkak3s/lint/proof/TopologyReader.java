@@ -10,7 +10,9 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 
-/** Reads where the pods of a cluster may run. */
+/**
+ * Builds the scheduling topology of a Kafka cluster from its workloads and the Kubernetes nodes.
+ */
 final class TopologyReader {
   private static final String ELSEWHERE = "";
 
@@ -20,9 +22,9 @@ final class TopologyReader {
   private final boolean isKnown;
   private final List<String> zones;
 
-  /** Nodes that nothing tells apart: those of one zone, or one that is named. */
+  /** The key of a group of equivalent nodes: all nodes in a zone, or a single named node. */
   private record Group(String zone, String name) {
-    /** The first call of any generated equals or hashCode takes 30 ms. */
+    /** Written by hand because the first call of a generated equals or hashCode takes 30 ms. */
     @Override
     public boolean equals(Object other) {
       return other instanceof Group group && group.zone.equals(zone) && group.name.equals(name);
@@ -35,10 +37,10 @@ final class TopologyReader {
   }
 
   /**
-   * Makes a reader.
+   * Creates a reader.
    *
-   * @param workloads what makes the pods
-   * @param known the nodes that pods may run on; empty where they are not known
+   * @param workloads the workloads that create the cluster's pods
+   * @param known the schedulable Kubernetes nodes, or empty if unknown
    */
   TopologyReader(List<Workload> workloads, Optional<List<KubernetesNode>> known) {
     this.workloads = workloads;
@@ -59,7 +61,7 @@ final class TopologyReader {
     this.zones = List.copyOf(names);
   }
 
-  /** Returns the topology of kinds of pods; empty where there are too many kinds of nodes. */
+  /** Returns the topology for the given pod groups, or empty if there are too many node groups. */
   Optional<Topology> read(List<PodGroup> kinds) {
     Map<Group, List<KubernetesNode>> groups = groups();
     if (groups.size() > Long.SIZE) {
@@ -95,7 +97,7 @@ final class TopologyReader {
         caps(kinds, NodeAffinity.ZONE, isKnown ? zones.size() : 0)));
   }
 
-  /** Returns groups of nodes; one without nodes stands for any number of nodes nobody has named. */
+  /** Groups the Kubernetes nodes. An empty group represents any number of unknown nodes. */
   private Map<Group, List<KubernetesNode>> groups() {
     boolean byName = false;
     for (NodeAffinity affinity : affinities) {
@@ -141,16 +143,16 @@ final class TopologyReader {
   }
 
   /**
-   * Returns what spread constraints come to: where all domains are filled one by one, none is ahead
-   * of the emptiest by more than the skew.
+   * Converts spread constraints to pod limits. No node or zone may exceed the emptiest by more than
+   * {@code maxSkew}.
    *
-   * @param domains how many nodes or zones there are; 0 where that is not known
+   * @param domains the number of nodes or zones, or 0 if unknown
    */
   private List<Topology.Cap> caps(List<PodGroup> kinds, String key, int domains) {
     List<Topology.Cap> caps = new ArrayList<>();
     for (int workload = 0; workload < workloads.size() && domains > 0; workload++) {
       for (AntiAffinity.Spread spread : AntiAffinity.spreads(workloads.get(workload))) {
-        // Domains that its own pods cannot reach are left out of the count, so they are not judged.
+        // The scheduler ignores domains excluded by node affinity, so skip workloads that have it.
         boolean isPlain = affinities.get(workload).zones().isEmpty()
             && affinities.get(workload).nodes().isEmpty();
         if (isPlain && spread.key().equals(key)) {
@@ -164,7 +166,10 @@ final class TopologyReader {
     return caps;
   }
 
-  /** Bounds the pods that bring the constraint along; others that it counts may come later. */
+  /**
+   * Limits only the pods that declare the constraint. Other pods that it counts may be scheduled
+   * later.
+   */
   private Optional<Topology.Cap> cap(
       List<PodGroup> kinds, int workload, AntiAffinity.Spread spread, int domains) {
     if (!spread.pods().matches(workloads.get(workload).podLabels())) {

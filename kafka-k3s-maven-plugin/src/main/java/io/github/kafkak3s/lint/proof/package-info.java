@@ -1,5 +1,5 @@
 /**
- * The failure model: which failures of pods, nodes and zones break writes, reads, durability and
- * the control plane of what a bundle runs.
+ * Fault-tolerance proofs: computes which pod, node and zone failures break writes, reads,
+ * durability or the control plane of a Kafka cluster.
  */
 package io.github.kafkak3s.lint.proof;

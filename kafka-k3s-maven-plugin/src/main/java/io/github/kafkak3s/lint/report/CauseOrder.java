@@ -13,15 +13,16 @@ import java.util.List;
 import java.util.Map;
 
 /**
- * Findings in the order in which they matter: by severity, impact, the step of the start that they
- * stop, and place; each cause right before its consequences, with the rank of the worst of them.
+ * Orders findings by importance: severity, impact, the startup phase they block, then location.
+ * Each cause directly precedes its consequences and takes the rank of the worst among them.
  */
 final class CauseOrder {
-  /** More than any chain of causes, so that a circle ends. */
+  /** The maximum length of a chain of causes, which guards against cycles. */
   private static final int MAX_DEPTH = 10;
 
   /**
-   * The steps of a start: objects are applied, the image prepares, Kafka starts, a quorum forms.
+   * The startup phases in order: objects are applied, the image initializes, Kafka starts, the
+   * quorum forms.
    */
   private static final List<Area> STEPS =
       List.of(Area.REFERENCES, Area.IMAGE, Area.OPTIONS, Area.QUORUM);
@@ -29,14 +30,15 @@ final class CauseOrder {
   private final Map<String, Finding> causes = new HashMap<>();
   private final List<Finding> findings = new ArrayList<>();
 
-  /** A finding that follows from no other one, with its consequences and their rank. */
+  /** A root finding and its consequences, with their combined rank. */
   private record Tree(List<Finding> findings, Severity severity, Impact impact) {
     static Tree of(List<Finding> findings, Map<String, Impact> ofObjects) {
       Finding worst = findings.stream()
           .min(Comparator.comparing(Finding::severity).thenComparing(Tree::impact))
           .orElseThrow();
       Impact impact = impact(worst);
-      // No other error of an object happens before the API server has accepted it.
+      // Rank a rejection with the object's worst error, since it must be fixed before that error
+      // can occur.
       return new Tree(
           findings,
           worst.severity(),
@@ -45,7 +47,7 @@ final class CauseOrder {
               : impact);
     }
 
-    /** Only an error says that the API server will reject something. */
+    /** Returns the impact used for ranking. Only errors rank as rejected by the API server. */
     private static Impact impact(Finding finding) {
       Impact impact = finding.impact();
       return impact == Impact.REJECTED && finding.severity() != Severity.ERROR
@@ -64,7 +66,7 @@ final class CauseOrder {
     }
   }
 
-  /** Sorts findings, which are in the order of their places. */
+  /** Sorts findings that are given in location order. */
   CauseOrder(Collection<Finding> all) {
     Map<String, Impact> worstOfObjects = new HashMap<>();
     for (Finding finding : all) {
@@ -92,12 +94,12 @@ final class CauseOrder {
         .forEach(tree -> findings.addAll(tree.findings()));
   }
 
-  /** Returns all findings. */
+  /** Returns all findings in order of importance. */
   List<Finding> findings() {
     return findings;
   }
 
-  /** Returns the finding at the root of another one; the same where it is a consequence of none. */
+  /** Returns the root cause of a finding, or the finding itself if it has no cause. */
   Finding root(Finding finding) {
     Finding root = finding;
     for (int i = 0; i < MAX_DEPTH; i++) {
@@ -110,7 +112,7 @@ final class CauseOrder {
     return finding;
   }
 
-  /** Several bundles may have findings of one rule: the cause is in the same directory. */
+  /** Builds a key of rule and directory, so that a cause is looked up in the same bundle first. */
   private static String key(String ruleId, Finding near) {
     String file = near.place().file();
     return ruleId + " " + file.substring(0, file.lastIndexOf('/') + 1);

@@ -3,7 +3,7 @@ package io.github.kafkak3s.lint.report;
 import io.github.kafkak3s.core.diagnostics.Finding;
 import io.github.kafkak3s.lint.LintReport;
 
-/** Checkstyle's XML, which Jenkins' Warnings plugin, reviewdog and SonarQube read. */
+/** Writes Checkstyle XML, as read by the Jenkins Warnings plugin, reviewdog and SonarQube. */
 final class CheckstyleFormat {
   private CheckstyleFormat() {}
 

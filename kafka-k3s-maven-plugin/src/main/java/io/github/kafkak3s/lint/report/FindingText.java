@@ -15,9 +15,9 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
- * A finding as lines of a console, in the manner of rustc: what is wrong and where, the line of the
- * source with a mark below the column, what happens, what to do and the other places. The first
- * line is of the form that terminals and editors make clickable.
+ * Formats a finding for the console in the style of rustc: location and message, the source line
+ * with a marker, the consequence, the help and related locations. The first line uses the format
+ * that terminals and editors make clickable.
  */
 public final class FindingText {
   private static final int MAX_RELATED = 5;
@@ -26,31 +26,31 @@ public final class FindingText {
   private final SourceExcerpt excerpt;
 
   /**
-   * Makes a form.
+   * Creates a formatter.
    *
-   * @param prefix what stands before every file name: empty, or the way from the directory of the
-   *     call to the project, with {@code /} at its end
-   * @param sources the text of a file by its name in places
+   * @param prefix the prefix for file names: the path from the working directory to the project,
+   * ending in {@code /}, or an empty string
+   * @param sources looks up the content of a file by the name used in source locations
    */
   public FindingText(String prefix, Function<String, Optional<String>> sources) {
     this.prefix = prefix;
     this.excerpt = new SourceExcerpt(sources);
   }
 
-  /** Returns the place of a finding, without control characters. */
+  /** Formats the location of a finding, with control characters escaped. */
   String place(Finding finding) {
     return Texts.visible(shown(finding.place()).toString());
   }
 
-  /** Returns the first line of a finding, without control characters. */
+  /** Formats the first line of a finding, with control characters escaped. */
   String line(Finding finding) {
     return Texts.visible(finding.at(shown(finding.place()), List.of()).toString());
   }
 
   /**
-   * Returns the lines of a finding; none holds a control character.
+   * Formats all lines of a finding, with control characters escaped.
    *
-   * @param isInSecret whether it is about a Secret, of which no value is shown
+   * @param isInSecret whether the finding is in a Secret, whose values must be masked
    */
   public List<String> lines(Finding finding, boolean isInSecret) {
     List<String> texts = new ArrayList<>();
@@ -61,7 +61,7 @@ public final class FindingText {
     if (!finding.cause().isEmpty()) {
       texts.add("  caused by " + finding.cause());
     }
-    // Compiled manifests are not edited.
+    // Omit links to generated manifests, since users do not edit them.
     List<Related> others = finding.related().stream()
         .filter(related -> !related.text().equals(LintRun.COMPILED))
         .toList();
@@ -74,7 +74,7 @@ public final class FindingText {
     return texts.stream().map(Texts::visible).toList();
   }
 
-  /** Returns what happens and what to do. */
+  /** Returns the "happens" and "help" lines of a finding. */
   List<String> advice(Finding finding) {
     List<String> texts = new ArrayList<>();
     if (!finding.consequence().isEmpty()) {
@@ -86,7 +86,7 @@ public final class FindingText {
     return texts;
   }
 
-  /** Returns how many errors and warnings there are: {@code 2 errors, 1 warning}. */
+  /** Summarizes the error and warning counts, such as {@code 2 errors, 1 warning}. */
   public static String summary(List<Finding> findings) {
     String counts = Stream.of(Severity.ERROR, Severity.WARNING)
         .map(severity -> NumberFormat.counted(

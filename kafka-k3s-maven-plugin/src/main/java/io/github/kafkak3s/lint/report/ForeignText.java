@@ -5,16 +5,16 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * Texts of manifests and brokers where there is little room for them; what is hidden is shown as
- * its escape ({@link Texts#visible}).
+ * Truncates and wraps untrusted text from manifests and brokers for display. Invisible characters
+ * are escaped with {@link Texts#visible}.
  */
 public final class ForeignText {
-  /** How wide a line of a console may be. */
+  /** The maximum width of a console line. */
   public static final int MAX_WIDTH = 100;
 
   private ForeignText() {}
 
-  /** Returns a text in which every character is seen, cut after so many of them. */
+  /** Escapes invisible characters and truncates the text to {@code most} characters. */
   public static String visible(String text, int most) {
     if (text.codePointCount(0, text.length()) <= most) {
       return Texts.visible(text);
@@ -23,10 +23,10 @@ public final class ForeignText {
   }
 
   /**
-   * Breaks a text for a console of 100 columns.
+   * Word-wraps a text to 100 columns.
    *
-   * @param start what the first line begins with
-   * @param indent how many blanks the others begin with
+   * @param start the prefix of the first line
+   * @param indent the number of spaces before each following line
    */
   public static List<String> wrapped(String start, int indent, String text) {
     List<String> lines = new ArrayList<>();
@@ -45,7 +45,7 @@ public final class ForeignText {
     return lines;
   }
 
-  /** Returns a text that can be written as UTF-8: halves of characters are replaced. */
+  /** Replaces unpaired surrogates so that the text can be encoded as UTF-8. */
   public static String encodable(String text) {
     StringBuilder whole = new StringBuilder(text.length());
     text.codePoints().forEach(point -> whole.appendCodePoint(isHalf(point) ? 0xFFFD : point));

@@ -9,16 +9,16 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * Workflow commands of GitHub Actions: lines on standard output that become annotations. GitHub
- * shows ten of each severity in a step (actions/toolkit, problem-matchers.md), so no more are
- * written, and the most severe first.
+ * Formats findings as GitHub Actions workflow commands, which become annotations when printed to
+ * standard output. GitHub shows only ten per severity and step (see problem-matchers.md in
+ * actions/toolkit), so only the ten most important are written.
  */
 public final class GitHubCommands {
   private static final int MAX_OF_EACH = 10;
 
   private GitHubCommands() {}
 
-  /** Returns the lines. */
+  /** Returns the workflow commands for a report. */
   public static List<String> lines(LintReport report, Tool tool) {
     List<String> lines = new ArrayList<>();
     List<Finding> findings = new CauseOrder(report.findings()).findings();
@@ -45,7 +45,7 @@ public final class GitHubCommands {
   }
 
   private static String data(String text) {
-    // What is left of control characters must not reach the log's terminal.
+    // Escape the remaining control characters so that they cannot affect the terminal.
     return Texts.visible(text.replace("%", "%25").replace("\r", "%0D").replace("\n", "%0A"));
   }
 

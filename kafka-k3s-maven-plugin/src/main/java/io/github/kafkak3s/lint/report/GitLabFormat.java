@@ -9,8 +9,8 @@ import io.github.kafkak3s.lint.LintReport;
 import java.util.Map;
 
 /**
- * GitLab's code quality report: the part of Code Climate's format that GitLab reads (GitLab docs,
- * "Code Quality report format").
+ * Writes a GitLab code quality report, a subset of the Code Climate format. See "Code Quality
+ * report format" in the GitLab documentation.
  */
 final class GitLabFormat {
   private GitLabFormat() {}
@@ -31,7 +31,10 @@ final class GitLabFormat {
                 "path", tool.file(finding), "lines", Json.object("begin", Tool.line(finding))));
   }
 
-  /** GitLab puts the reports of all modules together, and of equal fingerprints it keeps one. */
+  /**
+   * Makes the fingerprint unique per module, because GitLab merges all reports and drops
+   * duplicates.
+   */
   private static String fingerprint(Finding finding, Tool tool) {
     return tool.checkout().isEmpty()
         ? finding.identity().fingerprint()

@@ -9,9 +9,9 @@ import java.util.List;
 import java.util.Set;
 
 /**
- * JUnit's XML: a suite for each file that has findings, a test for each finding, which fails where
- * it is an error and is skipped otherwise; and a suite of the rules that found nothing, without
- * which GitLab shows no tests at all.
+ * Writes JUnit XML with a suite per file and a test per finding. Errors are failed tests and other
+ * findings are skipped tests. An extra suite lists the rules without findings, because GitLab would
+ * otherwise show no tests for a clean run.
  */
 final class JUnitFormat {
   private JUnitFormat() {}

@@ -14,7 +14,10 @@ import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.Optional;
 
-/** The format of our own, with all that is known; its schema is docs/lint-report.schema.json. */
+/**
+ * Writes the plugin's own JSON report, which contains all details. The schema is
+ * docs/lint-report.schema.json.
+ */
 final class JsonFormat {
   private static final String VERSION = "kafka-k3s/lint/v1";
 

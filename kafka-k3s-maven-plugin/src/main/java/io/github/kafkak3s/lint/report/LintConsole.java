@@ -15,23 +15,24 @@ import java.util.function.Function;
 import java.util.stream.Collectors;
 
 /**
- * A lint on a console: what matters most comes first, each cause before its consequences. Findings
- * that say the same of several places are one. Where there are many, most take one line.
+ * Formats a lint report for the console. The most important findings come first, and causes precede
+ * their consequences. Findings that differ only in location are grouped. In a long report, most
+ * findings are shortened to one line.
  */
 public final class LintConsole {
-  /** How many findings are shown with their details, whatever else there is. */
+  /** The maximum number of finding groups for which the report still shows full details. */
   private static final int MAX_DETAILED = 10;
 
-  /** How many of the first ones have details where there are more. */
+  /** The number of findings shown with advice in a brief report. */
   private static final int MAX_FIRST = 3;
 
-  /** How many lines those and the rest take together. */
+  /** The maximum number of lines in a brief report. */
   private static final int MAX_BRIEF_LINES = 20;
 
-  /** How many findings are shown on request. */
+  /** The maximum number of finding groups shown when full details are requested. */
   private static final int MAX_SHOWN = 100;
 
-  /** How many other places of a finding are named. */
+  /** The maximum number of additional locations listed for a group. */
   private static final int MAX_ALIKE = 5;
 
   private final LintReport report;
@@ -44,14 +45,14 @@ public final class LintConsole {
   private int shown;
 
   /**
-   * One line.
+   * One line of console output.
    *
-   * @param severity the severity of its finding
-   * @param text its text, without control characters
+   * @param severity the severity of the finding that the line belongs to
+   * @param text the text, with control characters escaped
    */
   public record Line(Severity severity, String text) {}
 
-  /** What findings share that are shown as one. */
+  /** The key by which findings are grouped. */
   private record Key(Severity severity, String rule, String consequence, String help) {
     static Key of(Finding finding) {
       return finding.severity() == Severity.INFO
@@ -65,13 +66,13 @@ public final class LintConsole {
   }
 
   /**
-   * Writes a report.
+   * Formats a report.
    *
-   * @param prefix what stands before every file name: empty, or the way from the directory of the
-   *     call to the project, with {@code /} at its end
-   * @param sources the text of a file by its name in places
-   * @param showsAll whether infos are shown, and the details of every finding
-   * @param details the command that shows them
+   * @param prefix the prefix for file names: the path from the working directory to the project,
+   * ending in {@code /}, or an empty string
+   * @param sources looks up the content of a file by the name used in source locations
+   * @param showsAll whether to show info findings and the details of every finding
+   * @param details the command that shows the full report
    */
   public LintConsole(
       LintReport report,
@@ -83,7 +84,7 @@ public final class LintConsole {
     this.details = details;
     this.text = new FindingText(prefix, sources);
     this.showsAll = showsAll;
-    // Where warnings fail the build, each is shown.
+    // If warnings fail the build, show all of them.
     boolean showsProduction =
         showsAll || report.isFailure() && report.counts().get(Severity.ERROR) == 0;
     Map<Boolean, List<Finding>> findings = report.findings().stream()
@@ -106,17 +107,17 @@ public final class LintConsole {
     return finding.severity() == Severity.WARNING && finding.impact() == Impact.IN_PRODUCTION;
   }
 
-  /** Returns what is shown. */
+  /** Returns the console output lines. */
   public List<Line> lines() {
     return List.copyOf(lines);
   }
 
-  /** Returns whether most findings take one line. */
+  /** Returns whether the report is shortened, with one line for most findings. */
   public boolean isBrief() {
     return isBrief;
   }
 
-  /** Returns the finding that is shown first, where it is not an info. */
+  /** Returns the first finding shown, unless it is an info finding. */
   public Optional<Finding> first() {
     return order.findings().stream()
         .findFirst()
@@ -129,7 +130,7 @@ public final class LintConsole {
         .values();
   }
 
-  /** Adds a line for each rule, which names its consequences. */
+  /** Adds one line per root-cause rule, listing the rules of its consequences. */
   private void addBriefly() {
     int groups = 0;
     for (List<Finding> group : groups(finding -> Key.ofRule(order.root(finding)))) {
@@ -152,7 +153,7 @@ public final class LintConsole {
       if (groups++ < MAX_FIRST) {
         text.advice(first).forEach(line -> add(first, line));
       }
-      // An error that follows from a warning fails the build.
+      // Always show an error caused by a warning, because it fails the build.
       others.values().stream()
           .filter(finding -> finding.severity().compareTo(first.severity()) < 0)
           .forEach(finding -> add(finding, text.line(finding)));

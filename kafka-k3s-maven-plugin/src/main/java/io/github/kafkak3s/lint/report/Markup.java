@@ -2,11 +2,11 @@ package io.github.kafkak3s.lint.report;
 
 import io.github.kafkak3s.core.diagnostics.Texts;
 
-/** Writes XML; every text and attribute is escaped. */
+/** A minimal XML writer that escapes all text and attribute values. */
 public final class Markup {
   private final StringBuilder out = new StringBuilder();
 
-  /** Begins an XML document. */
+  /** Starts an XML document. */
   public static Markup xml() {
     Markup xml = new Markup();
     xml.out.append("<?xml version=\"1.0\" encoding=\"UTF-8\"?>\n");
@@ -16,7 +16,7 @@ public final class Markup {
   /**
    * Opens an element.
    *
-   * @param attributes names and values by turns
+   * @param attributes alternating attribute names and values
    */
   public Markup open(String name, String... attributes) {
     tag(name, attributes);
@@ -37,7 +37,7 @@ public final class Markup {
     return this;
   }
 
-  /** Writes text. */
+  /** Writes escaped text. */
   public Markup text(String text) {
     String visible = Texts.visible(text);
     for (int i = 0; i < visible.length(); i++) {
@@ -54,7 +54,7 @@ public final class Markup {
     return this;
   }
 
-  /** Breaks the line of the source. */
+  /** Writes a newline. */
   public Markup newLine() {
     out.append('\n');
     return this;

@@ -12,8 +12,9 @@ import java.util.Optional;
 import java.util.OptionalInt;
 
 /**
- * The proof of one cluster for a console: in one line how many failures it survives, and below it
- * the smallest ones that it does not.
+ * Formats a cluster's fault-tolerance proof for the console. The headline gives the number of
+ * failures that the cluster survives, and the following lines list the smallest failures that break
+ * it.
  */
 public final class ProofText {
   private static final String INDENT = "  ";
@@ -30,7 +31,7 @@ public final class ProofText {
     this.proof = proof;
   }
 
-  /** Returns the lines of a proof; the first one can stand alone. */
+  /** Returns the lines of a proof. The first line is a self-contained summary. */
   public static List<String> lines(Proof proof) {
     ProofText text = new ProofText(proof);
     text.lines.add(Texts.visible(text.headline()));
@@ -44,10 +45,7 @@ public final class ProofText {
     return List.copyOf(text.lines);
   }
 
-  /**
-   * Returns on what condition the first line holds, to be added to it once for all clusters; empty
-   * where it needs none.
-   */
+  /** Returns a caveat to append to the headline once for all clusters, or an empty string. */
   public static String condition(Proof proof) {
     ProofText text = new ProofText(proof);
     OptionalInt nodes = text.survived(Failure.NODE);
@@ -91,7 +89,7 @@ public final class ProofText {
         + (zones > 0 ? ", and of " + any(zones, Failure.ZONE) : "");
   }
 
-  /** Counts the pods by their roles, as far as these are known. */
+  /** Formats the number of pods by role. */
   private String pods() {
     if (proof.others() > 0 && proof.brokers() + proof.controllers() == 0) {
       return NumberFormat.counted(proof.others(), "pod");
@@ -103,7 +101,7 @@ public final class ProofText {
             : ", " + NumberFormat.counted(proof.others(), "pod") + " of unknown role");
   }
 
-  /** Says what fails before anything else has. */
+  /** Describes why the cluster does not work even without failures. */
   private String cannot() {
     Cause cause = first(Failure.POD, 0).orElseThrow().cause();
     return cause.isQuorum()
@@ -112,7 +110,7 @@ public final class ProofText {
             .formatted(cause.what(), cause.replicas());
   }
 
-  /** Returns the first smallest failure of a sort and size, whichever promise it breaks. */
+  /** Returns the first minimal failure with the given type and size, for any promise. */
   private Optional<MinimalFailure> first(Failure failure, int size) {
     return proof.breaks().values().stream()
         .map(ofPromise -> ofPromise.get(failure))
@@ -125,8 +123,8 @@ public final class ProofText {
   }
 
   /**
-   * Returns how many failures leave everything as it should be; empty where that is not known. What
-   * stops reads or the quorum stops writes as well.
+   * Returns how many failures the cluster tolerates, or empty if unknown. Only writes and
+   * durability are checked, because any failure that stops reads or the quorum also stops writes.
    */
   private OptionalInt survived(Failure failure) {
     int least = Integer.MAX_VALUE;
@@ -140,7 +138,7 @@ public final class ProofText {
     return OptionalInt.of(least);
   }
 
-  /** Says which pods a node takes along where the loss of one may be too much. */
+  /** Lists the pods that may share a Kubernetes node, if losing one node can break the cluster. */
   private void addShared() {
     first(Failure.NODE, 1)
         .ifPresent(
@@ -148,7 +146,8 @@ public final class ProofText {
   }
 
   /**
-   * Says what may fail while pods are taken down on purpose; what breaks by that alone is below.
+   * Adds how many more pods may fail during an update or drain. Cases where the update or drain
+   * alone breaks the cluster are listed later.
    */
   private void addPlanned() {
     OptionalInt update = survived(Failure.ROLL);

@@ -4,17 +4,17 @@ import io.github.kafkak3s.lint.LintReport;
 import java.util.Locale;
 import java.util.function.BiFunction;
 
-/** A lint as a file for a machine. The same report gives the same bytes. */
+/** The machine-readable formats of a lint report. Output is deterministic. */
 public enum ReportFormat {
-  /** For Jenkins' Warnings plugin, reviewdog and SonarQube. */
+  /** Checkstyle XML, for the Jenkins Warnings plugin, reviewdog and SonarQube. */
   CHECKSTYLE("lint-checkstyle.xml", CheckstyleFormat::write),
-  /** GitLab's code quality. */
+  /** A GitLab code quality report. */
   GITLAB("gl-code-quality-report.json", GitLabFormat::write),
-  /** Our own, with all that is known. */
+  /** The plugin's own JSON format, which contains all details. */
   JSON("lint.json", JsonFormat::write),
-  /** For whatever shows tests. */
+  /** JUnit XML, for any tool that displays test results. */
   JUNIT("lint-junit.xml", JUnitFormat::write),
-  /** For GitHub code scanning. */
+  /** SARIF, for GitHub code scanning. */
   SARIF("lint.sarif", SarifFormat::write);
 
   private final String fileName;
@@ -25,17 +25,20 @@ public enum ReportFormat {
     this.writer = writer;
   }
 
-  /** Returns the name by which the format is asked for: {@code sarif}. */
+  /** Returns the name that selects this format, such as {@code sarif}. */
   public String label() {
     return name().toLowerCase(Locale.ROOT);
   }
 
-  /** Returns the name of its file. */
+  /** Returns the name of the report file. */
   public String fileName() {
     return fileName;
   }
 
-  /** Returns the text of the file; {@code tool} says who has found what is in the report. */
+  /**
+   * Returns the content of the report file. {@code tool} supplies the plugin version and path
+   * prefixes.
+   */
   public String write(LintReport report, Tool tool) {
     return writer.apply(report, tool);
   }

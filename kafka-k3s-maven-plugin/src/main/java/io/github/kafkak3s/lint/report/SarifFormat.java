@@ -18,10 +18,10 @@ import java.util.Map;
 import java.util.Set;
 
 /**
- * SARIF 2.1.0 (OASIS), with what GitHub code scanning needs: a category for each analysis, a region
- * for each result, files named from the root of the checkout, and the other places as related
- * locations. {@code primaryLocationLineHash} is computed by GitHub's upload action; what stands
- * there already it calls inconsistent, once for each result.
+ * Writes SARIF 2.1.0 (OASIS) with the fields that GitHub code scanning needs: a category per
+ * analysis, a region per result, paths relative to the repository root, and related locations.
+ * {@code primaryLocationLineHash} is omitted, because GitHub's upload action computes it and warns
+ * about each result that already has a different value.
  */
 final class SarifFormat {
   private static final String SCHEMA =
@@ -52,7 +52,7 @@ final class SarifFormat {
         rules.values().stream()
             .map(rule -> rule(rule, tool, found.contains(rule)))
             .toList());
-    // Its absolute path is private, and would make the same report differ between computers.
+    // Omit the absolute path: it is private and would make reports differ between machines.
     Map<String, Object> root = Json.object("description", message("The root of the checkout"));
     Map<String, Object> run = Json.object(
         "tool", Json.object("driver", driver),
@@ -73,7 +73,7 @@ final class SarifFormat {
   private static Map<String, Object> rule(Rule rule, Tool tool, boolean isFound) {
     Map<String, Object> help = message(rule.summary() + ": see " + Tool.page(rule));
     if (isFound) {
-      // With the pages of all rules, the file would be many times as large.
+      // Embed documentation only for rules with findings, to keep the file small.
       tool.pages().apply(rule).ifPresent(text -> help.put("markdown", text));
     }
     Map<String, Object> properties = Json.object(
@@ -129,7 +129,7 @@ final class SarifFormat {
     return severity == Severity.INFO ? "note" : severity.label();
   }
 
-  /** Returns a path as a relative reference (RFC 3986). */
+  /** Percent-encodes a path as a relative URI reference (RFC 3986). */
   private static String uri(String path) {
     StringBuilder uri = new StringBuilder(path.length());
     for (byte b : path.getBytes(StandardCharsets.UTF_8)) {

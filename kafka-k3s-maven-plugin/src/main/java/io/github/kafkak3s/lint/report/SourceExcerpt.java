@@ -7,7 +7,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.function.Function;
 
-/** Shows the line of a source that a place names, with a mark below its column. */
+/** Formats the source line at a location, with a marker under the column. */
 final class SourceExcerpt {
   private static final int MAX_WIDTH = 120;
   private static final int BEFORE_MARK = 40;
@@ -17,18 +17,19 @@ final class SourceExcerpt {
   private String[] lines = {};
 
   /**
-   * Makes a view of sources.
+   * Creates a formatter.
    *
-   * @param sources the text of a file by its name in places; empty where there is none to show
+   * @param sources looks up the content of a file by the name used in source locations; empty if
+   * unavailable
    */
   SourceExcerpt(Function<String, Optional<String>> sources) {
     this.sources = sources;
   }
 
   /**
-   * Returns the line and its mark; nothing where there is no such line.
+   * Returns the source line and its marker line, or an empty list if the line does not exist.
    *
-   * @param isSecret whether it stands in a Secret
+   * @param isSecret whether the line is in a Secret, so that its value must be masked
    */
   List<String> lines(Place place, boolean isSecret) {
     load(place.file());
@@ -57,7 +58,10 @@ final class SourceExcerpt {
     }
   }
 
-  /** Keeps every character one column wide, so that the mark stands below the right one. */
+  /**
+   * Replaces tabs and invisible characters with single-column characters, so that the marker lines
+   * up.
+   */
   private static String oneColumnEach(String text) {
     StringBuilder shown = new StringBuilder(text.length());
     text.replace('\t', ' ')

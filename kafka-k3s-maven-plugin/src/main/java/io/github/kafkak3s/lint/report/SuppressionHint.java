@@ -10,30 +10,30 @@ import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 
-/** The comments that suppress findings, ready to be copied; only the reason is left open. */
+/** Suggests suppression comments for findings. The user only has to fill in the reason. */
 public final class SuppressionHint {
   private static final int MAX_LINES = 3;
 
   private SuppressionHint() {}
 
   /**
-   * Returns the lines for the most severe findings; none where all of them are about whole files.
+   * Returns suggestions for the most severe findings. Findings about whole files get no suggestion.
    *
-   * @param prefix what stands before every file name: empty, or the way from the directory of the
-   *     call to the project, with {@code /} at its end
+   * @param prefix the prefix for file names: the path from the working directory to the project,
+   * ending in {@code /}, or an empty string
    */
   public static List<String> lines(LintReport report, String prefix) {
     List<Finding> findings = new CauseOrder(report.findings()).findings();
-    // A build fails because of the most severe.
+    // Only the most severe findings matter, since they fail the build.
     Severity worst =
         findings.stream().map(Finding::severity).min(Comparator.naturalOrder()).orElse(null);
     List<String> lines = new ArrayList<>();
     findings.stream()
         .filter(finding -> finding.severity() == worst)
         .filter(finding -> finding.place().line() > 0)
-        // A suppression that does nothing is removed, not suppressed.
+        // An unused suppression should be removed, not suppressed.
         .filter(finding -> !finding.rule().equals(InputRules.UNUSED_SUPPRESSION))
-        // A comment would count for the other environments as well.
+        // A comment would also suppress the finding in the other environments.
         .filter(finding -> !EnvironmentAdvice.isOfSome(finding))
         .map(finding -> line(finding, prefix))
         .distinct()

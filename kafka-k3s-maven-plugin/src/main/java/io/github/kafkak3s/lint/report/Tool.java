@@ -15,15 +15,15 @@ import java.util.function.Function;
 import java.util.stream.Collectors;
 
 /**
- * Who reports, and from where files are named.
+ * The metadata that report formats need: the plugin version and the prefixes for file paths.
  *
  * @param version the version of this plugin
- * @param prefix what stands before every file name: empty, or the way from the root of the build to
- *     the project, with {@code /} at its end
- * @param checkout the same from the root of the checkout, which is where build servers look for
- *     files
- * @param subject what was judged of the project, where it is not its kafka.yaml
- * @param pages the page of a rule in Markdown, where it has one
+ * @param prefix the path from the build root to the project, ending in {@code /}, or an empty
+ * string
+ * @param checkout the path from the repository root to the project, in the same form; CI systems
+ * resolve files from that root
+ * @param subject the linted directory or file, if it is not the project's kafka.yaml
+ * @param pages looks up the Markdown page of a rule
  */
 public record Tool(
     String version,
@@ -34,19 +34,19 @@ public record Tool(
   static final String NAME = "kafka-k3s";
   public static final String HOME = "https://github.com/kafkak3s/kafka-k3s-maven-plugin";
 
-  /** Makes a tool with the pages of docs/rules. */
+  /** Creates an instance that uses the bundled pages from docs/rules. */
   public Tool(String version, String prefix, String checkout, String subject) {
     this(version, prefix, checkout, subject, RulePages::text);
   }
 
-  /** Returns how a finding's file is named in the checkout. */
+  /** Returns the path of a finding's file, relative to the repository root. */
   String file(Finding finding) {
     return file(finding.place());
   }
 
   /**
-   * Returns how a file is named in the checkout. Manifests may lie beside their project, and a
-   * build server finds no file by a name with {@code ..} in it.
+   * Returns a file's path relative to the repository root. Resolves {@code ..} segments, which
+   * occur for manifests outside the project and which CI systems do not accept.
    */
   String file(Place place) {
     Deque<String> names = new ArrayDeque<>();
@@ -60,26 +60,26 @@ public record Tool(
     return String.join("/", names);
   }
 
-  /** Returns the findings by how their files are named in the checkout. */
+  /** Groups the findings by file path, relative to the repository root. */
   Map<String, List<Finding>> byFile(LintReport report) {
     return report.findings().stream()
         .collect(Collectors.groupingBy(this::file, LinkedHashMap::new, Collectors.toList()));
   }
 
   /**
-   * Returns what tells this analysis from others of the same commit: GitHub takes one of each, and
-   * closes the alerts of the one before.
+   * Returns the SARIF category, which distinguishes this analysis from others of the same commit.
+   * GitHub keeps one analysis per category and closes the alerts of the previous analysis.
    */
   String category() {
     return NAME + "/" + checkout + (subject.isEmpty() ? "" : subject + "/");
   }
 
-  /** Returns the address of a rule's page. */
+  /** Returns the URL of a rule's documentation page. */
   static String page(Rule rule) {
     return HOME + "/blob/main/docs/rules/" + rule.page();
   }
 
-  /** Returns all that a finding says, in one text. */
+  /** Returns a finding's message, consequence and help as a single text. */
   static String text(Finding finding) {
     StringBuilder text = new StringBuilder(finding.message());
     if (!finding.consequence().isEmpty()) {
@@ -91,12 +91,12 @@ public record Tool(
     return text.append(text.charAt(text.length() - 1) == '?' ? "" : ".").toString();
   }
 
-  /** Returns a finding's line as formats want it that know no whole file: at least 1. */
+  /** Returns a finding's line, or 1 for a finding about a whole file. */
   static int line(Finding finding) {
     return Math.max(1, finding.place().line());
   }
 
-  /** Returns a finding's column, at least 1. */
+  /** Returns a finding's column, or 1 if it has none. */
   static int column(Finding finding) {
     return Math.max(1, finding.place().column());
   }

@@ -1,2 +1,5 @@
-/** Findings and proofs as text for a console and as report files. Knows no Maven. */
+/**
+ * Formats findings and proofs as console output and report files. This package does not depend on
+ * Maven.
+ */
 package io.github.kafkak3s.lint.report;

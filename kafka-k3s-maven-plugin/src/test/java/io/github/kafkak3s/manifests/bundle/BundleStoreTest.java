@@ -150,7 +150,7 @@ class BundleStoreTest {
         .contains("-" + Ownership.HEADER + "\\r"));
     assertEquals(List.of("deploy/dev/a.yaml"), generate(emission).written());
 
-    // What is stale is ours with either line end.
+    // A stale generated file is recognized with either line ending.
     Files.writeString(output.resolve("dev/stale.yaml"), Ownership.HEADER + "\r\nx: 1\r\n");
     assertEquals(Map.of("deploy/dev/stale.yaml", FileState.STALE), drift(emission));
   }
@@ -162,7 +162,7 @@ class BundleStoreTest {
     Path file = output.resolve("dev/kustomization.yaml");
     String text = Files.readString(file);
     long lines = text.chars().filter(c -> c == '\n').count();
-    Files.writeString(file, text + "\r".repeat((int) lines)); // the size that CR LF would give
+    Files.writeString(file, text + "\r".repeat((int) lines)); // same size as with CRLF line endings
     assertEquals(Map.of("deploy/dev/kustomization.yaml", FileState.EDITED), drift(emission));
   }
 
@@ -170,7 +170,7 @@ class BundleStoreTest {
   void aForeignFileInTheWayIsRefusedBeforeAnythingIsWritten() throws IOException {
     generate(emission("one", "dev", "prod"));
     Map<String, String> before = new HashMap<>(onDisk());
-    String foreign = "# " + Ownership.HEADER + "\n"; // nearly ours
+    String foreign = "# " + Ownership.HEADER + "\n"; // almost the generated header
     Files.writeString(output.resolve("prod/b.yaml"), foreign);
     before.put("prod/b.yaml", foreign);
     List<Finding> findings = refused(emission("two", "dev", "prod"));
@@ -351,7 +351,7 @@ class BundleStoreTest {
       Optional<WriteResult> outcome =
           store.write(store.compare(wanted, findings).orElseThrow(), findings);
       if (count[0] > 0) {
-        assertTrue(outcome.isPresent(), "the fault never came");
+        assertTrue(outcome.isPresent(), "the write must succeed if no error is injected");
         continue;
       }
       assertEquals(Optional.empty(), outcome);
@@ -619,7 +619,9 @@ class BundleStoreTest {
     return files;
   }
 
-  /** Every path of the project with what it is or holds. */
+  /**
+   * Returns every path in the project with its content, or its type if it is not a regular file.
+   */
   private Map<String, String> everything() throws IOException {
     Map<String, String> found = new TreeMap<>();
     try (Stream<Path> paths = Files.walk(project)) {

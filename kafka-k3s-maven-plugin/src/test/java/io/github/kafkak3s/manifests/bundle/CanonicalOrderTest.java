@@ -74,10 +74,7 @@ class CanonicalOrderTest {
         YamlWriter.write(ordered));
   }
 
-  /**
-   * Shuffles the keys of every map that is a Kubernetes object; labels and the like keep the order
-   * of the file.
-   */
+  /** Shuffles the keys of a Kubernetes object. Free-form maps such as labels keep their order. */
   private static Map<String, Object> shuffled(Map<String, Object> object, Random random) {
     List<String> keys = new ArrayList<>(object.keySet());
     Collections.shuffle(keys, random);
@@ -91,7 +88,7 @@ class CanonicalOrderTest {
     return result;
   }
 
-  @SuppressWarnings("unchecked") // SnakeYAML's maps of these files have String keys
+  @SuppressWarnings("unchecked") // all map keys in these files are strings
   private static Object shuffledValue(Object value, Random random) {
     if (value instanceof Map<?, ?> map) {
       return shuffled((Map<String, Object>) map, random);

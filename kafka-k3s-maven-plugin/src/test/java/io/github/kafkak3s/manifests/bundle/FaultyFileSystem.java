@@ -27,12 +27,11 @@ import java.util.Map;
 import java.util.Set;
 
 /**
- * A file system that does what another one does, but asks first whether an operation shall fail.
- * For faults that a test which runs as root cannot have otherwise: permission bits do not stop
- * root.
+ * A file system wrapper that injects I/O errors. Tests that run as root cannot use permission bits
+ * to cause such errors.
  */
 final class FaultyFileSystem extends FileSystem {
-  /** What an operation is, as far as a test tells them apart. */
+  /** The types of operation that a test can make fail. */
   enum Operation {
     READ,
     LIST,
@@ -42,9 +41,9 @@ final class FaultyFileSystem extends FileSystem {
     DELETE
   }
 
-  /** Decides about an operation. */
+  /** A hook that runs before each operation. */
   interface Fault {
-    /** Throws what the operation shall throw, or returns and lets it happen. */
+    /** Throws to fail the operation, or returns normally to allow it. */
     void check(Operation operation, Path path) throws IOException;
   }
 
@@ -57,7 +56,7 @@ final class FaultyFileSystem extends FileSystem {
     this.fault = fault;
   }
 
-  /** Returns the same path in a file system with faults; the fault sees the real path. */
+  /** Wraps a path in a fault-injecting file system. The hook receives the unwrapped path. */
   static Path over(Path path, Fault fault) {
     return new FaultyFileSystem(path.getFileSystem(), fault).wrap(path);
   }
@@ -100,7 +99,7 @@ final class FaultyFileSystem extends FileSystem {
     return (Path) unwrap((Object) path);
   }
 
-  /** A path of this file system. */
+  /** A wrapped path of this file system. */
   interface Wrapped {
     Path unwrapped();
   }

@@ -20,14 +20,17 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Kills a process that writes again and again, each time something else. */
+/**
+ * Repeatedly kills a process that is writing bundles, and checks that no file is left partly
+ * written.
+ */
 @Tag("slow")
 class KilledWriterTest {
   private static final int KILLS = 50;
   private static final int VARIANTS = 4;
   private static final Path JAVA = Path.of(System.getProperty("java.home"), "bin", "java");
 
-  /** The child: writes one variant after the other, and a line each time. */
+  /** The child process. It writes the variants in a loop and prints a line after each write. */
   static final class Writer {
     private Writer() {}
 
@@ -73,7 +76,7 @@ class KilledWriterTest {
         } else {
           assertTrue(
               whole.getOrDefault(file.getKey(), Set.of()).contains(file.getValue()),
-              () -> file.getKey() + " is not whole: " + file.getValue().length() + " characters");
+              () -> file.getKey() + " is incomplete: " + file.getValue().length() + " characters");
         }
       }
       assertTrue(found.keySet().containsAll(foreign.keySet()));
@@ -84,7 +87,7 @@ class KilledWriterTest {
       repaired.putAll(foreign);
       assertEquals(repaired, onDisk(output));
     }
-    assertTrue(interrupted > 0, "no kill came while files were written");
+    assertTrue(interrupted > 0, "no kill interrupted a write");
   }
 
   private static void runAndKill(Path output, Random random) throws Exception {
@@ -117,7 +120,7 @@ class KilledWriterTest {
     assertTrue(isWritten, findings.sorted()::toString);
   }
 
-  /** Each variant has other texts and other files. */
+  /** Returns a test output whose file names and contents depend on the variant. */
   private static GeneratedOutput emission(int variant) {
     List<Bundle> bundles = new ArrayList<>();
     for (String directory : List.of("a", "b")) {

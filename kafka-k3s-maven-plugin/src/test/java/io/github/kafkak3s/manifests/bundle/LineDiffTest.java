@@ -48,7 +48,7 @@ class LineDiffTest {
     assertEquals(10_001, replaced.size());
   }
 
-  /** Applied to what is on the disk, the diff with all its context gives what was compiled. */
+  /** The diff must match both texts and contain the minimum number of added and removed lines. */
   @Property(tries = 500)
   void theDiffLeadsFromOneToTheOther(
       @ForAll @Size(max = 8) List<@CharRange(from = 'a', to = 'c') Character> before,

@@ -13,7 +13,10 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** Scripts that are built to exhaust the evaluator: it ends, and reports what it did not follow. */
+/**
+ * Checks that the interpreter terminates on pathological scripts and reports the constructs it
+ * skipped.
+ */
 @Tag("slow")
 class HostileScriptsTest {
   private static final int REPEATS = 20_000;
@@ -150,7 +153,7 @@ class HostileScriptsTest {
     follow(script);
   }
 
-  /** Past a bound nothing is claimed to be known. */
+  /** After a resource limit is exceeded, no value may be reported as known. */
   @ParameterizedTest
   @CsvSource(
       delimiter = '!',

@@ -14,9 +14,11 @@ import net.jqwik.api.Property;
 import net.jqwik.api.Provide;
 import org.junit.jupiter.api.Test;
 
-/** What is said of a text that is known in parts holds whatever stands in the other parts. */
+/**
+ * Checks that results for partly unknown texts hold for every possible value of the unknown parts.
+ */
 class PartlyKnownTest {
-  /** Texts of few letters, so that they often match; the question mark stands for a gap. */
+  /** Uses a small alphabet so that texts often match. A question mark becomes an unknown part. */
   @Provide
   Arbitrary<String> gapped() {
     return Arbitraries.strings().withChars("ab-?").ofMaxLength(6).map(PartlyKnownTest::raw);
@@ -102,7 +104,7 @@ class PartlyKnownTest {
     assertEquals(ShellText.of("ab"), ShellText.of("a\0b"));
   }
 
-  /** Returns whether a known text is one of those that a raw form stands for. */
+  /** Returns whether a concrete text is a possible value of a partly unknown raw text. */
   static boolean covers(String raw, String known) {
     int gap = raw.indexOf(ShellText.GAP);
     if (gap < 0) {

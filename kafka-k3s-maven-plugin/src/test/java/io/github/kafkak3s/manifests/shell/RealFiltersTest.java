@@ -13,12 +13,12 @@ import java.util.Map;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** What we say of {@code sed} and {@code grep} is what GNU's and BusyBox's do. */
+/** Compares the simulated {@code sed} and {@code grep} with the GNU and BusyBox implementations. */
 class RealFiltersTest {
   private static final String TEMPLATE =
       "broker.id=0\nlisteners=A://${HOST}:9092\nmarks=a$b^c{HOST}|a|b+\n";
 
-  /** Calls as they are in scripts, with all that a shell itself makes of them. */
+  /** The commands are written as in scripts, so shell quoting and expansion are tested too. */
   @ParameterizedTest
   @ValueSource(
       strings = {

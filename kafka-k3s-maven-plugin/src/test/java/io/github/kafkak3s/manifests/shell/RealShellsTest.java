@@ -21,13 +21,13 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
 /**
- * What the evaluator says of a script holds in the shells themselves. The scripts are always the
- * same ones; {@code -Dkafka-k3s.shells.scripts=20000 -Dkafka-k3s.shells.seed=7} tries more and
- * other ones.
+ * Compares the interpreter's results with real shells on generated scripts. The seed is fixed; use
+ * {@code -Dkafka-k3s.shells.scripts=20000 -Dkafka-k3s.shells.seed=7} to try more or different
+ * scripts.
  */
 @Tag("slow")
 class RealShellsTest {
-  /** How many scripts each shell runs. */
+  /** The number of scripts that each shell runs. */
   private static final int SCRIPTS = Integer.getInteger("kafka-k3s.shells.scripts", 40);
 
   private static final long SEED = Long.getLong("kafka-k3s.shells.seed", 1);
@@ -35,11 +35,14 @@ class RealShellsTest {
   private static final Set<String> OWN =
       Set.of("PWD", "OLDPWD", "SHLVL", "_", "PATH", "T", "LC_ALL");
 
-  /** What stays open even in a script that depends on nothing: shells differ, or it is too big. */
+  /**
+   * Constructs that may be unresolved even in a self-contained script, because shells differ or a
+   * limit is exceeded.
+   */
   private static final List<String> BEYOND = List.of(
       "echo with a backslash", "a script that takes ", "the format of printf", "the arithmetic ");
 
-  /** A shell, and whether the scripts find values in their environment that we do not know. */
+  /** A shell to test, with or without environment values that are hidden from the interpreter. */
   enum Shells {
     DASH(false, false, "dash"),
     BUSYBOX(false, false, "busybox", "sh"),
@@ -71,7 +74,7 @@ class RealShellsTest {
     assertTrue(compared > SCRIPTS / 2, "most scripts run to their end");
   }
 
-  /** Compares one script; returns false where the shell itself could not run it. */
+  /** Compares the results for one script. Returns false if the real shell could not run it. */
   private static boolean holds(Shells shell, long seed) throws IOException, InterruptedException {
     Path directory = Files.createTempDirectory("shell");
     try {
@@ -105,7 +108,10 @@ class RealShellsTest {
     }
   }
 
-  /** Returns where what we say does not hold; empty where it does. */
+  /**
+   * Describes the first mismatch between the simulated and real results, or returns an empty
+   * string.
+   */
   private static String difference(
       Map<String, ShellText> ours, Map<String, String> real, boolean exactly) {
     Set<String> names = new TreeSet<>(real.keySet());
@@ -113,7 +119,8 @@ class RealShellsTest {
     for (String name : names) {
       ShellText claim = ours.get(name);
       String truth = real.get(name);
-      // Of what is not there nothing may be claimed, and what is there must be thought possible.
+      // An absent value must not be predicted as known, and a present value must match the
+      // prediction.
       boolean holds = claim != null
           && (truth == null
               ? !exactly && !claim.isKnown()
@@ -125,7 +132,9 @@ class RealShellsTest {
     return "";
   }
 
-  /** A line that is not known stands for any number of lines. */
+  /**
+   * Matches a text against a prediction in which an unknown line represents any number of lines.
+   */
   private static boolean covers(String raw, String known) {
     String lines = raw.startsWith("\0\n") ? "\0" + raw.substring(2) : raw;
     return PartlyKnownTest.covers(lines.replace("\n\0\n", "\n\0"), known);
@@ -139,7 +148,7 @@ class RealShellsTest {
       List<String> shell, String script, Map<String, String> environment, Path directory)
       throws IOException, InterruptedException {
     Path file = directory.resolve(".script");
-    // The trap sees the variables however the script ends.
+    // The trap dumps the variables no matter how the script exits.
     Files.writeString(file, "trap '/usr/bin/env -0 > \"$T/.env\"' EXIT\n" + script);
     ProcessBuilder builder = new ProcessBuilder(
         Stream.concat(shell.stream(), Stream.of(file.toString())).toList());
@@ -163,12 +172,12 @@ class RealShellsTest {
     Process process = builder.start();
     if (!process.waitFor(60, TimeUnit.SECONDS)) {
       process.destroyForcibly();
-      throw new IllegalStateException("the shell does not end: " + script);
+      throw new IllegalStateException("the shell did not exit: " + script);
     }
     assertTrue(Files.exists(directory.resolve(".env")), script);
     Map<String, String> outcome = new TreeMap<>();
     if (Files.size(directory.resolve(".env")) == 0) {
-      // Variables that are too long for the system: no program starts any more.
+      // The environment exceeded the system's size limit, so env could not start.
       return outcome;
     }
     for (String entry : Files.readString(directory.resolve(".env")).split("\0")) {

@@ -3,7 +3,7 @@ package io.github.kafkak3s.manifests.shell;
 import java.util.List;
 import java.util.Random;
 
-/** Writes scripts whose outcome depends on nothing but themselves. */
+/** Generates random shell scripts with deterministic results. */
 final class ScriptGenerator {
   private static final List<String> NAMES = List.of("A", "B", "C", "D");
   private static final List<String> FILES = List.of("one", "two");
@@ -51,12 +51,12 @@ final class ScriptGenerator {
     this.takesFromOutside = takesFromOutside;
   }
 
-  /** Returns one whose scripts find the variables A and B in their environment. */
+  /** Returns a generator whose scripts read the variables A and B from the environment. */
   static ScriptGenerator withOutside(long seed, boolean bash) {
     return new ScriptGenerator(seed, bash, true);
   }
 
-  /** Returns a value that the environment may give. */
+  /** Returns a random value for an environment variable. */
   String value() {
     return one(TEXTS);
   }
@@ -69,15 +69,15 @@ final class ScriptGenerator {
     return random.nextInt(bound);
   }
 
-  /** Returns a script that begins with files and numbers to work on. */
+  /** Returns a random script, with a preamble that sets up files and variables. */
   String script() {
     StringBuilder script = new StringBuilder();
     script.append("set -f\n" + (takesFromOutside ? "" : "A=kafka-2; B='a b'; ")
         + "C=; D=5; N=3\nexport A B C D N\n");
     script.append(
         "printf '%s\\n' node.id=@ID@ 'k = v w' a-b-c > \"$T/one\"\n: > \"$T/two\"\n: > \"$T/out\"\n");
-    // How a script ends early shows in its variables, and those of a function that has not returned
-    // are its own; so functions of such scripts get a name that nothing else has.
+    // A strict script may exit inside a function, which exposes the function's local variables.
+    // Functions in such scripts therefore use a local variable with a unique name.
     strict = upTo(4) == 0 && !takesFromOutside;
     if (strict) {
       script.append(one(List.of("set -u\n", "set -e\n", "set -eu\n")));
@@ -142,7 +142,7 @@ final class ScriptGenerator {
     };
   }
 
-  /** Returns a statement after which some variables or files are not known. */
+  /** Returns a statement that makes some variables or files unknown to the interpreter. */
   private String unresolved() {
     String name = name();
     return switch (upTo(bash ? 6 : 4)) {
@@ -292,7 +292,7 @@ final class ScriptGenerator {
       return one(List.of(one(NUMBERS), "N", "$N", "(N)", "-" + one(NUMBERS)));
     }
     String operator = one(List.of("+", "-", "*", "/", "%"));
-    // A right side of its own makes each quotient defined.
+    // Use a nonzero constant divisor.
     String right = "/%".contains(operator) ? one(List.of("2", "3", "(1 + 1)")) : sum(depth - 1);
     return upTo(4) == 0
         ? "(" + sum(depth - 1) + " " + operator + " " + right + ")"
@@ -317,7 +317,7 @@ final class ScriptGenerator {
   }
 
   private String pipeline() {
-    // An unknown part is taken for a part of one line.
+    // The interpreter assumes that an unknown part has no newlines, so avoid multi-line sources.
     String source = switch (upTo(takesFromOutside ? 3 : 5)) {
       case 0 -> "echo \"$" + name() + "\"";
       case 1 -> "echo $" + name();

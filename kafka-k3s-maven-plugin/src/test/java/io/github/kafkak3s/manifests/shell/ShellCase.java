@@ -12,17 +12,16 @@ import java.util.SortedMap;
 import java.util.stream.Collectors;
 
 /**
- * A script of the corpus with what surrounds it, written as comments at its head:
- *
+ * A script of the test corpus. Comments at the top of the script describe its environment:
  * <pre>
- * #pod kafka-1                    its name; kafka-? where a part is not known
+ * #pod kafka-1                    the pod name; in kafka-? the suffix is unknown
  * #env KAFKA_HEAP_OPTS=-Xmx1g     a variable
- * #unknown PASSWORD               a variable whose value is not known
+ * #unknown PASSWORD               a variable with an unknown value
  * #image KAFKA_HOME               a variable that may be set
- * #arg --flag                     a positional word
- * #file /config/a.properties      a file, its lines below
+ * #arg --flag                     a positional parameter
+ * #file /config/a.properties      a file, followed by its lines
  * #|a=b
- * #command sh -c                  run as a container's command, the script as the last word
+ * #command sh -c                  run the script as the last argument of this command
  * </pre>
  */
 final class ShellCase {
@@ -53,7 +52,7 @@ final class ShellCase {
         case "#file" -> file(value, lines, i + 1);
         case "#command" -> command = value;
         default -> {
-          // A comment of the script.
+          // An ordinary comment.
         }
       }
     }
@@ -84,7 +83,7 @@ final class ShellCase {
     return new Shell().run(script, ShellFlags.NONE, arguments, input);
   }
 
-  /** Returns the pod's name; a question mark in it stands for what is not known. */
+  /** Returns the pod name plus a suffix. A question mark in the name becomes an unknown part. */
   private ShellText name(String suffix) {
     int mark = pod.indexOf('?');
     return mark < 0
@@ -94,7 +93,7 @@ final class ShellCase {
             .plus(ShellText.of(pod.substring(mark + 1) + suffix));
   }
 
-  /** Writes a result as the files of the corpus have it. */
+  /** Formats a result as in the {@code .expected} files of the corpus. */
   static String shown(ScriptRun run) {
     StringBuilder out = new StringBuilder();
     out.append(run.end()).append('\n');

@@ -14,7 +14,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
-/** Start scripts as people write them, each with what it does in one pod. */
+/** Runs a corpus of realistic start scripts and compares the results with golden files. */
 class ShellCorpusTest {
   private static final Path CORPUS = CaseFiles.group("shell");
 

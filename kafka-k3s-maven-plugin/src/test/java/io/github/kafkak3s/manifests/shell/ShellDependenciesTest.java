@@ -8,7 +8,10 @@ import com.tngtech.archunit.junit.AnalyzeClasses;
 import com.tngtech.archunit.junit.ArchTest;
 import com.tngtech.archunit.lang.ArchRule;
 
-/** The shell knows nothing of Kafka, Kubernetes or YAML, and executes nothing. */
+/**
+ * Checks that the shell package does not depend on Kafka, Kubernetes or YAML code, and never starts
+ * a process.
+ */
 @AnalyzeClasses(
     packages = "io.github.kafkak3s.manifests.shell",
     importOptions = DoNotIncludeTests.class)
