@@ -17,8 +17,8 @@ import org.junit.jupiter.api.DynamicTest;
 import org.junit.jupiter.api.TestFactory;
 
 /**
- * Each case is two files: kafka.yaml, and in expected.txt every finding that it gives, with its
- * place and help. Where the input is large, repeat.txt makes it: how often, and what.
+ * Compiles each invalid kafka.yaml and compares the findings with expected.txt. Large inputs are
+ * generated from repeat.txt, which holds a count and the text to repeat.
  */
 class BadInputTest {
   @TestFactory

@@ -14,7 +14,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/** What the declared topics may keep, against three disks of 10Gi. */
+/** Tests the retention limits of declared topics against three 10Gi volumes. */
 class DiskDemandTest {
   @TempDir
   Path directory;

@@ -15,7 +15,7 @@ import java.util.stream.Collectors;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** What several clusters of one file have in common, and what they must not share. */
+/** Tests which settings environments inherit and which resources conflict between them. */
 class EnvironmentsTest {
   private static final String ID = "sgIrFLhlCPAWqn13JGoncA";
   private static final String PORTS =

@@ -16,26 +16,29 @@ import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
 
-/** What the golden cases, {@code bundles/<name>/kafka.yaml}, compile to. */
+/** Compiles the golden test cases in {@code bundles/<name>/kafka.yaml}. */
 public final class GoldenBundles {
-  /** The group of the cases. */
+  /** The resource directory of the golden cases. */
   public static final String GROUP = "bundles";
 
   private GoldenBundles() {}
 
-  /** Returns a directory in memory with all that is written below the output directory. */
+  /** Compiles a case into an in-memory output directory. */
   public static Path deploy(String name) throws IOException {
     Path deploy = Jimfs.newFileSystem(Configuration.unix()).getPath("/" + name + "/deploy");
     CaseFiles.replace(deploy, texts(compile(CaseFiles.group(GROUP).resolve(name))));
     return deploy;
   }
 
-  /** Returns the same of a cluster with one node, after kafka.yaml asks for three. */
+  /** Returns the in-memory output directory of a cluster scaled from one Kafka node to three. */
   public static Path grown() throws IOException {
     return grown("kafka: {replicas: %s, storage: {size: 10Gi}}");
   }
 
-  /** Returns the same of node pools, {@code %s} in place of a number of nodes. */
+  /**
+   * Returns the output directory after scaling the given pools from one to three. {@code %s} is the
+   * replica count.
+   */
   public static Path grown(String pools) throws IOException {
     Path project = Jimfs.newFileSystem(Configuration.unix()).getPath("/grown");
     Path deploy = Files.createDirectories(project.resolve("deploy"));
@@ -59,7 +62,7 @@ public final class GoldenBundles {
     return deploy;
   }
 
-  /** Compiles a case; a finding fails the test. */
+  /** Compiles a case and fails on any finding. */
   static Compilation compile(Path directory) {
     Findings findings = new Findings();
     Optional<Compilation> compilation =
@@ -68,7 +71,7 @@ public final class GoldenBundles {
     return compilation.orElseThrow();
   }
 
-  /** Returns what is written below the output directory. */
+  /** Returns the output files by relative path. */
   static SortedMap<String, String> texts(Compilation compilation) {
     SortedMap<String, String> texts = new TreeMap<>();
     for (Bundle bundle : compilation.bundles()) {

@@ -14,9 +14,9 @@ import org.junit.jupiter.api.DynamicTest;
 import org.junit.jupiter.api.TestFactory;
 
 /**
- * Each case is a directory with a kafka.yaml. What {@code smallest} compiles to stands below its
- * deploy/ to the byte; for the others deploy.patch tells to the byte what differs from that, or
- * from a file of a case before. Each entry of a ConfigMap is told like a file.
+ * Compares compiled bundles with golden files byte for byte. The {@code smallest} case stores its
+ * full output in deploy/. Other cases store a deploy.patch against that output or an earlier case,
+ * with each ConfigMap entry treated as a file.
  */
 class GoldenBundlesTest {
   private static final String SMALLEST = "smallest";

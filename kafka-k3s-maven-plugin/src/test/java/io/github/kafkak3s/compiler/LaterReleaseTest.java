@@ -13,7 +13,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/** A patch release that came out after this plugin is no reason to wait for another one. */
+/** Tests that Kafka patch releases newer than the plugin can be used. */
 class LaterReleaseTest {
   private static final String FILE = """
       apiVersion: kafka-k3s/v1

@@ -13,7 +13,7 @@ import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Many environments are compiled on several threads; nothing of it shows. */
+/** Tests that parallel compilation of many environments does not affect the result. */
 class ManyEnvironmentsTest {
   private static final int COUNT = 200;
 
@@ -39,7 +39,7 @@ class ManyEnvironmentsTest {
     Files.writeString(base.resolve("kafka.yaml"), text("replicas: 2"));
     assertEquals(
         true, KafkaCompiler.compile(base, base.resolve("kafka.yaml"), findings).isEmpty());
-    // One fault of the base, whichever environment meets it.
+    // An error in the base is reported once, not per environment.
     assertEquals(
         List.of("KK2106"), findings.sorted().stream().map(f -> f.rule().id()).toList());
   }

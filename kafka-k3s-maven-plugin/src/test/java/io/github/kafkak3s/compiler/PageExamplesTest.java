@@ -18,8 +18,8 @@ import org.junit.jupiter.api.TestFactory;
 import org.junit.jupiter.api.io.TempDir;
 
 /**
- * The part of kafka.yaml that a page shows as its example gives the message that is printed below
- * it, of which the page may leave out the end.
+ * Tests that each kafka.yaml example on a rule page produces the message shown there. The page may
+ * truncate the message.
  */
 class PageExamplesTest {
   private static final Pattern EXAMPLE =
@@ -55,7 +55,7 @@ class PageExamplesTest {
         "  help: " + finding.help());
   }
 
-  /** Adds what every kafka.yaml needs and an example leaves out. */
+  /** Adds the required fields that an example omits. */
   private static String whole(String example) {
     String text = example.contains("spec:\n") ? example : example + "spec:\n";
     text = with(text, "  nodePools:", "spec:\n", " {kafka: {replicas: 3, storage: {size: 10Gi}}}");

@@ -16,7 +16,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/** A variable of a patch either reaches the program, or is reported. */
+/** Tests that an environment variable added by a patch either takes effect or is reported. */
 class PatchedVariablesTest {
   private final Findings findings = new Findings();
 
@@ -37,7 +37,7 @@ class PatchedVariablesTest {
     assertEquals(List.of(), findings.sorted());
   }
 
-  /** Two agents would ask for the same port. */
+  /** A duplicated agent option would start two agents on the same port. */
   @Test
   void anOptionThatIsInJvmOptionsTooCountsOnce() throws IOException {
     assertFalse(

@@ -17,7 +17,9 @@ import java.util.Optional;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** A patch on the Job that applied topics and users is one on the Deployment that replaced it. */
+/**
+ * Tests that patches for the old provisioning Job also apply to the Deployment that replaced it.
+ */
 class ProvisionPatchTest {
   private static final String TOLERATION =
       "{op: add, path: /spec/template/spec/tolerations, value: [{key: dedicated, operator: Exists}]}";
@@ -62,13 +64,13 @@ class ProvisionPatchTest {
     }
   }
 
-  /** Commits the bundle that an older version has written. */
+  /** Commits a bundle as an older plugin version generated it. */
   private void commitJob() throws IOException {
     String topics = "a: {partitions: 3}";
     String set = compile("Job", topics, TOLERATION).get("jp-statefulset.yaml");
     String older = set.replaceFirst("kafka-k3s/defaults: \"\\d+\"", "kafka-k3s/defaults: \"3\"");
     commit(Map.of("jp-statefulset.yaml", older));
-    // What the Deployment cannot take leaves the Job.
+    // A patch that fails on the Deployment keeps the Job in the bundle.
     commit(compile("Deployment", topics, TOLERATION, "{op: remove, path: /spec/none}"));
     Map<String, String> kept = compile("Job", topics, TOLERATION);
     assertTrue(kept.get("jp-provision-job.yaml").contains("key: dedicated"), kept::toString);

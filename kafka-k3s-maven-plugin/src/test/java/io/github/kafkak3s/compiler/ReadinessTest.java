@@ -9,7 +9,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/** Which pods are ready by their replicas, and which by their port. */
+/** Tests which pods use the in-sync readiness check and which use a TCP probe. */
 class ReadinessTest {
   @TempDir
   private Path project;

@@ -22,9 +22,7 @@ import java.util.stream.Stream;
 import org.junit.jupiter.api.DynamicTest;
 import org.junit.jupiter.api.TestFactory;
 
-/**
- * What means the same compiles to the same bytes: line ends, a byte order mark, the order of keys.
- */
+/** Tests that line endings, a byte order mark and key order do not affect the output. */
 class SameBytesTest {
   private static final int SHUFFLES = 5;
 
@@ -54,7 +52,7 @@ class SameBytesTest {
     return files(copy);
   }
 
-  /** Returns what is written; notes are in the order of kafka.yaml. */
+  /** Returns the output files without the notes, whose order follows kafka.yaml. */
   private static Map<String, String> files(Path directory) throws IOException {
     Map<String, String> files = GoldenBundles.texts(GoldenBundles.compile(directory));
     files.remove("notes.txt");

@@ -11,7 +11,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/** Values of compiled objects lead to the line that somebody would edit. */
+/** Tests that generated values map to the kafka.yaml line that the user would edit. */
 class SourceMapTest {
   private static final String WRITTEN = """
       apiVersion: kafka-k3s/v1
@@ -82,7 +82,7 @@ class SourceMapTest {
         .get(0);
   }
 
-  /** Returns what begins at the place that a value leads to. */
+  /** Returns the kafka.yaml text from a value's source location to the end of the line. */
   private static String at(String text, String field, String about, SourceMap.Value value) {
     Place place = new SourceMap(read(text)).of(field, about, value);
     String line = text.lines().toList().get(place.line() - 1);

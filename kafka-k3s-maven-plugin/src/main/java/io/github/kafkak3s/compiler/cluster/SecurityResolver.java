@@ -154,7 +154,7 @@ final class SecurityResolver {
               MISSING_FIELD,
               Severity.WARNING,
               issuer.place(),
-              "clients ask Okta for a token without a scope, and it rejects them (invalid_scope)",
+              "clients request a token from Okta without a scope, and it rejects them (invalid_scope)",
               "add scope: the name of a scope of the authorization server, which each client is granted"));
     }
     return oauth;
@@ -231,7 +231,7 @@ final class SecurityResolver {
         .forEach(pattern -> findings.add(
             MISSING_TOPIC,
             pattern.place(),
-            "\".*\" is no regular expression: it means names that start with a dot",
+            "\".*\" is not a regular expression: it matches names that start with a dot",
             "write \"*\" for every name"));
     Set<Permission> permissions = new LinkedHashSet<>();
     if (spec.value(UserSpec.SUPER_USER)) {

@@ -66,7 +66,7 @@ record StateTopicCheck(
       findings.add(
           STATE_TOPIC,
           option.map(Option::place).orElse(topic.place()),
-          "\"%s\" has cleanup.policy=%s: Kafka deletes what %s stores there"
+          "\"%s\" has cleanup.policy=%s: Kafka deletes the state that %s stores there"
               .formatted(name, policy, program),
           "write cleanup.policy: compact into its config");
     }

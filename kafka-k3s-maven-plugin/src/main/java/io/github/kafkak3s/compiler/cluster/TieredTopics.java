@@ -87,7 +87,7 @@ record TieredTopics(List<Pool> pools, BrokerConfig controller, Findings findings
           RETENTION_WITHOUT_EFFECT,
           enable.keyPlace(),
           "\"%s\" has %s=true, but the disks keep all its records too".formatted(name, ENABLE),
-          "add %s or %s: what stays on the disks after the upload"
+          "add %s or %s to limit how much stays on local disk after the upload"
               .formatted(LOCAL_MILLIS, LOCAL_BYTES));
     }
   }

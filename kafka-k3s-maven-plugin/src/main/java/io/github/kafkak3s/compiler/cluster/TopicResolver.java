@@ -150,7 +150,7 @@ final class TopicResolver {
     }
     Optional<String> problem = status.option().flatMap(definition -> definition.problem(text));
     if (problem.isEmpty() && status.option().isEmpty() && text.matches("(?s).*\\s.*|")) {
-      problem = Optional.of("the value is empty or contains a blank");
+      problem = Optional.of("the value is empty or contains a space");
     }
     if (problem.isPresent()) {
       findings.add(

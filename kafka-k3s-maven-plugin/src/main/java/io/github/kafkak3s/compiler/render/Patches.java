@@ -71,7 +71,7 @@ final class Patches {
       findings.add(
           PATCH_FAILED,
           done.get(0).place(),
-          "the patches of %s remove a part of what copies the ConfigMap, so Kafka finds no options"
+          "the patches of %s remove part of the setup that copies the ConfigMap, so Kafka finds no config"
               .formatted(target),
           "add to the lists and keys of the object instead of replacing them");
     }

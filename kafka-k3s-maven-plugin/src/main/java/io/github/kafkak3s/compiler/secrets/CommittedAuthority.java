@@ -87,7 +87,7 @@ public record CommittedAuthority(Path file, boolean isInUse, boolean isNew) {
     }
     if (!isAmong(certificate, Identity.certificates(Files.readString(file)))) {
       throw new GeneralSecurityException(
-          "its certificate authority is another one than in " + file.getFileName()
+          "its certificate authority differs from " + file.getFileName()
               + " beside the manifests (delete that file if the cluster has a new one)");
     }
     return false;

@@ -100,7 +100,7 @@ public final class SecretDirectory {
     for (String name : secrets.names()) {
       if (!names.add(name)) {
         throw new GeneralSecurityException(
-            "the Secret " + name + " in tls.secret is also that of the authority or of a user");
+            "the Secret " + name + " in tls.secret has the same name as the CA Secret or a user's Secret");
       }
     }
     PrivateDirectory directory = PrivateDirectory.at(path);
@@ -128,7 +128,7 @@ public final class SecretDirectory {
         // Brokers and clients must trust the same CA, so a missing CA is never regenerated.
         if (!kept.isEmpty()) {
           throw new GeneralSecurityException(
-              name + SUFFIX + " is missing: it has the authority that signed the others");
+              name + SUFFIX + " is missing: it holds the CA that signed the other Secrets");
         }
         Authority made = Authority.lasting(secrets.cluster());
         directory.create(name + SUFFIX, secrets.manifest(made));
@@ -202,7 +202,7 @@ public final class SecretDirectory {
         && exists(name)
         && !certificate.equals(SecretManifest.read(text(name), ClusterSecrets.CERTIFICATE))) {
       throw new GeneralSecurityException(
-          name + SUFFIX + " is another certificate authority than the cluster has");
+          name + SUFFIX + " holds a different certificate authority than the cluster uses");
     }
   }
 

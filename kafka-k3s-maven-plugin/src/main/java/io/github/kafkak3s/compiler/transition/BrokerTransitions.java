@@ -164,7 +164,7 @@ record BrokerTransitions(ClusterFacts before, ClusterFacts after, BreakingChange
       breaking.addStep(
           OLD_CLIENTS,
           "before the push, look for old clients: Kafka 4 rejects Java clients before 0.11, and"
-              + " supports them from 2.1 on. Ask the present brokers who connects with an old one: mvn"
+              + " supports them from 2.1 on. To find old clients on the running brokers: mvn"
               + " kafka-k3s:explain -Drule=KK9520");
     }
     for (KafkaNode was : before.nodes().values()) {

@@ -28,7 +28,7 @@ record QuorumTransitions(ClusterFacts before, ClusterFacts after, BreakingChange
       return breaking.add(
           QUORUM_CHANGE,
           ClusterFacts.place(before.nodes().values().iterator().next()),
-          "controllers are added together with TLS: the program that lets them join connects by TLS,"
+          "controllers are added together with TLS: the provisioner that adds them connects with TLS,"
               + " which the running nodes do not have yet",
           "add tls in a separate commit, and the controllers once every pod has restarted");
     }
@@ -123,7 +123,7 @@ record QuorumTransitions(ClusterFacts before, ClusterFacts after, BreakingChange
                 pods.size() == 1 ? "is" : "are",
                 pods.size() == 1 ? "stays" : "stay",
                 pods.size() == 1 ? "a voter that is down" : "voters that are down",
-                hasMajority ? "" : ": %s of %s voters are no majority".formatted(left, voters)),
+                hasMajority ? "" : ": %s of %s voters are not a majority".formatted(left, voters)),
         hasMajority
             ? "remove them from the quorum once their pods are gone: " + what
             : "keep at least %s controllers".formatted(voters / 2 + 1 | 1));

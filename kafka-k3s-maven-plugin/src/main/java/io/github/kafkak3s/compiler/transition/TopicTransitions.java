@@ -109,7 +109,7 @@ record TopicTransitions(ClusterFacts before, ClusterFacts after, BreakingChanges
     breaking.add(
         PARTITIONS_INCREASED,
         was.place(),
-        "partitions of %s increase from %s to %s: the topic is compacted, and the last value of a key stays in its old partition for ever, beside newer ones elsewhere"
+        "partitions of %s increase from %s to %s: the topic is compacted, and the last value of a key stays in its old partition forever, while newer values go elsewhere"
             .formatted(name, partitions, more),
         "restore partitions: %s, or declare a topic with another name and copy the records"
             .formatted(partitions));

@@ -152,7 +152,7 @@ public final class RuleTable {
       return Enum.valueOf(type, word.toUpperCase(Locale.ROOT).replace('-', '_'));
     } catch (IllegalArgumentException e) {
       throw new IllegalArgumentException(
-          "%s has \"%s\", which is no %s".formatted(file, word, type.getSimpleName()), e);
+          "%s has \"%s\", which is not a valid %s".formatted(file, word, type.getSimpleName()), e);
     }
   }
 }

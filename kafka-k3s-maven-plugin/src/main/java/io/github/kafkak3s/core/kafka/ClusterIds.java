@@ -10,16 +10,15 @@ import java.util.Optional;
 import java.util.random.RandomGenerator;
 
 /**
- * Cluster ids: 16 bytes as base64url without padding, 22 characters, as
- * {@code org.apache.kafka.common.Uuid} prints them. Kafka itself takes any text for one, so nothing
- * but this class finds a bad one.
+ * Generates and validates cluster ids: 16 bytes in unpadded base64url (22 characters), as printed
+ * by {@code org.apache.kafka.common.Uuid}. Kafka itself accepts any string.
  */
 public final class ClusterIds {
   private static final int BYTES = 16;
   private static final int CHARACTERS = 22;
   private static final String PADDING = "==";
 
-  /** Ids that everybody has who forgot to write one; where each comes from. */
+  /** Well-known ids from images, charts and examples, with their origin. */
   private static final Map<String, String> PUBLIC = Map.of(
       "5L6g3nShT-eMCtK--X86sw", "the default of the image apache/kafka",
       "4L6g3nShT-eMCtK--X86sw", "from the examples of the image apache/kafka",
@@ -30,9 +29,9 @@ public final class ClusterIds {
   private ClusterIds() {}
 
   /**
-   * Returns the id of a cluster that has none written: the same for ever for the same names.
+   * Derives a stable cluster id from the cluster's names, for clusters without an explicit id.
    *
-   * @param environment the environment, empty where there is none
+   * @param environment the environment name; empty if there is none
    */
   public static String derive(String namespace, String name, String environment) {
     String seed = "kafka-k3s/v1\n" + namespace + "\n" + name + "\n" + environment;
@@ -43,7 +42,7 @@ public final class ClusterIds {
     return encode(Arrays.copyOf(digest, BYTES));
   }
 
-  /** Returns a new id, for a starter file. */
+  /** Returns a random id for a new kafka.yaml. */
   public static String random(RandomGenerator random) {
     byte[] bytes = new byte[BYTES];
     do {
@@ -52,7 +51,7 @@ public final class ClusterIds {
     return encode(bytes);
   }
 
-  /** Returns why a text must not be a cluster's id; empty where it may. */
+  /** Returns why a string is not a suitable cluster id, or empty if it is suitable. */
   public static Optional<String> problem(String id) {
     if (PUBLIC.containsKey(id)) {
       return published(id);
@@ -66,14 +65,13 @@ public final class ClusterIds {
       return Optional.of("is not 16 bytes in base64url (22 characters, no padding)");
     }
     if (id.startsWith("-")) {
-      return Optional.of("begins with a hyphen, which kafka-storage takes for an option");
+      return Optional.of("begins with a hyphen, which kafka-storage parses as an option");
     }
     return isReserved(bytes) ? Optional.of("is reserved by Kafka") : Optional.empty();
   }
 
   /**
-   * Returns why an id belongs to more than one cluster: it is published, whatever text means its
-   * bytes. Empty where it is not.
+   * Returns a message if the id decodes to a well-known id that other clusters are likely to share.
    */
   public static Optional<String> published(String id) {
     for (Map.Entry<String, String> each : PUBLIC.entrySet()) {
@@ -85,8 +83,8 @@ public final class ClusterIds {
   }
 
   /**
-   * Returns the id as Kafka writes it, where a text means the same 16 bytes and is another one: the
-   * last of 22 characters has bits to spare, and Kafka up to 3.6 takes padding too.
+   * Returns the canonical form of a non-canonical id. Several strings can decode to the same bytes:
+   * the last character has spare bits, and Kafka up to 3.6 also accepts padding.
    */
   public static Optional<String> otherForm(String id) {
     byte[] bytes = decode(id);
@@ -111,7 +109,7 @@ public final class ClusterIds {
     return !encode(bytes).startsWith("-") && !isReserved(bytes);
   }
 
-  // Uuid.RESERVED: 0 and 1
+  // Uuid.RESERVED contains the ids 0 and 1.
   private static boolean isReserved(byte[] bytes) {
     return new BigInteger(1, bytes).compareTo(BigInteger.ONE) <= 0;
   }

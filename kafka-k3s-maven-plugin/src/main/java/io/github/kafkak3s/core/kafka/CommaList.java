@@ -6,13 +6,13 @@ import java.util.Optional;
 import java.util.function.Function;
 
 /**
- * Lists as {@code ConfigDef} takes them apart: at each comma, with the white space on its two sides
- * (its {@code COMMA_WITH_WHITESPACE}). By hand, since every bundle has many of them.
+ * Splits comma-separated lists like Kafka's {@code ConfigDef} ({@code COMMA_WITH_WHITESPACE}), but
+ * without a regular expression for speed.
  */
 public final class CommaList {
   private CommaList() {}
 
-  /** Returns the entries of a text, empty ones kept. */
+  /** Splits a list, keeping empty entries. */
   public static List<String> split(String text) {
     List<String> entries = new ArrayList<>();
     int from = 0;
@@ -31,7 +31,7 @@ public final class CommaList {
     return entries;
   }
 
-  /** Returns what each entry of an option is read as; empty where one of them is not read. */
+  /** Parses each entry of a list property; empty if any entry is invalid. */
   static <T> Optional<List<T>> parse(String option, Function<String, Optional<T>> parser) {
     List<T> parsed = new ArrayList<>();
     String text = option.trim();
@@ -45,7 +45,7 @@ public final class CommaList {
     return Optional.of(List.copyOf(parsed));
   }
 
-  /** Returns whether a character is white space of a regular expression. */
+  /** Returns whether a character is whitespace as defined by regular expressions. */
   private static boolean isSpace(char c) {
     return c == ' ' || c >= '\t' && c <= '\r';
   }

@@ -10,18 +10,17 @@ import java.util.Optional;
 import java.util.function.Predicate;
 
 /**
- * Judges a text as {@code ConfigDef.parseType} and the option's validator do. What a validator
- * accepts stands in the catalogue as one word:
- *
+ * Validates a property value like {@code ConfigDef.parseType} and the property's validator. The
+ * catalogue encodes each validator as one token:
  * <ul>
- *   <li>{@code 1..9}, {@code ..0}, {@code 0..}, {@code -1|1..9}: intervals, both ends included
- *   <li>{@code one-of:a,b}; {@code one-of-any-case:A,B}: choices
- *   <li>{@code list:FLAGS:a,b}: a list, of these choices where any are named; flag {@code n}: not
- *       empty; {@code e}: no entry is empty
- *   <li>{@code non-empty}; {@code voters}; {@code addresses}; {@code throttled-replicas};
- *       {@code offset-reset}
- *   <li>{@code metadata-version:0.8.0,…}: a metadata version in full, or a release that one of them
- *       begins
+ * <li>{@code 1..9}, {@code ..0}, {@code 0..}, {@code -1|1..9}: inclusive ranges
+ * <li>{@code one-of:a,b}; {@code one-of-any-case:A,B}: choices
+ * <li>{@code list:FLAGS:a,b}: a list, limited to the choices if any are given; flag {@code n}
+ * forbids an empty list and {@code e} forbids empty entries
+ * <li>{@code non-empty}; {@code voters}; {@code addresses}; {@code throttled-replicas}; {@code
+ * offset-reset}
+ * <li>{@code metadata-version:0.8.0,…}: a full metadata version, or a release number that starts
+ * with a listed version
  * </ul>
  */
 final class Constraint {
@@ -30,7 +29,7 @@ final class Constraint {
 
   private Constraint() {}
 
-  /** Returns why a text is rejected, empty where it is accepted. */
+  /** Returns why Kafka rejects the value, or empty if it is valid. */
   static Optional<String> problem(KafkaOption option, String text) {
     String value = text.trim();
     String constraint = option.constraint();
@@ -86,7 +85,7 @@ final class Constraint {
     return isWhole ? " is too large" : " is not a whole number";
   }
 
-  // Kafka compares as doubles too (ConfigDef.Range), and so lets NaN pass.
+  // Like ConfigDef.Range, compare as doubles, which lets NaN pass.
   private static boolean isIn(double number, String interval) {
     int dots = interval.indexOf("..");
     if (dots < 0) {
@@ -195,7 +194,7 @@ final class Constraint {
     }
   }
 
-  // MetadataVersion.fromVersionString: what follows the release's own numbers is cut off.
+  // Like MetadataVersion.fromVersionString, ignore the trailing patch number.
   private static boolean isMetadataVersion(String value, String known) {
     String[] numbers = value.split("\\.");
     int kept = value.startsWith("0.") ? 3 : 2;

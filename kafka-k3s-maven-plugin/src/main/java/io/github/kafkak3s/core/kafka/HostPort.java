@@ -4,19 +4,19 @@ import io.github.kafkak3s.core.diagnostics.Digits;
 import java.util.Optional;
 
 /**
- * A host and a port as Kafka reads them, {@code [}host{@code ]:}port with or without brackets. Read
- * by hand, since every bundle has many of them.
+ * A {@code host:port} or {@code [host]:port} pair, parsed like Kafka does but without a regular
+ * expression for speed.
  *
- * @param before what stands before the host and its bracket, on one line
- * @param host letters, digits and {@code -%._:}; empty where none is named
- * @param port the digits behind the last colon, at least one
+ * @param before any text before the host and its bracket, without line breaks
+ * @param host letters, digits and {@code -%._:}; may be empty
+ * @param port the digits after the last colon, at least one
  */
 record HostPort(String before, String host, String port) {
   private static final int MAX_PORT = 65535;
 
   /**
-   * Takes a text apart as {@code .*?\[?([0-9a-zA-Z\-%._:]*)\]?:([0-9]+)} does; empty where it is
-   * not like that.
+   * Parses text like the pattern {@code .*?\[?([0-9a-zA-Z\-%._:]*)\]?:([0-9]+)}; empty if it does
+   * not match.
    */
   static Optional<HostPort> parse(String text) {
     int colon = text.lastIndexOf(':');
@@ -35,7 +35,7 @@ record HostPort(String before, String host, String port) {
         : Optional.empty();
   }
 
-  /** Returns whether its digits are the number of a TCP port. */
+  /** Returns whether the port is a valid TCP port number. */
   boolean hasPort() {
     try {
       return Integer.parseInt(port) <= MAX_PORT;
@@ -52,7 +52,8 @@ record HostPort(String before, String host, String port) {
   }
 
   /**
-   * Returns whether a text's first characters hold no line break as regular expressions have it.
+   * Returns whether the first {@code length} characters contain no regular expression line
+   * terminator.
    */
   static boolean isOneLine(String text, int length) {
     for (int i = 0; i < length; i++) {

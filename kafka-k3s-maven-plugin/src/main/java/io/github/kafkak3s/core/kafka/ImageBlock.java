@@ -10,7 +10,7 @@ import java.util.Optional;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
-/** The rows of one image in {@code images.txt}, whose head says how they are written. */
+/** The entry for one image in {@code images.txt}. The header of that file describes the format. */
 record ImageBlock(String name, Map<String, List<List<String>>> rows) {
   private static final Pattern VERSION = Pattern.compile("[0-9]{1,3}(\\.[0-9]{1,2}(?![0-9]))?");
 
@@ -38,12 +38,12 @@ record ImageBlock(String name, Map<String, List<List<String>>> rows) {
     return blocks;
   }
 
-  /** Returns the words of the first row of a key; none where there is none. */
+  /** Returns the values in the first row with the given key, or an empty list. */
   List<String> words(String key) {
     return rows.containsKey(key) ? List.copyOf(rows.get(key).get(0)) : List.of();
   }
 
-  /** Returns the words of the last row of a key that fits a tag. */
+  /** Returns the values in the last row with the given key that applies to the image tag. */
   List<String> words(String key, String tag) {
     List<String> found = List.of();
     for (List<String> row : rows.getOrDefault(key, List.of())) {
@@ -64,7 +64,7 @@ record ImageBlock(String name, Map<String, List<List<String>>> rows) {
     return words(key).stream().findFirst();
   }
 
-  /** Returns a row of words such as {@code name=value}, in order. */
+  /** Parses a row of {@code name=value} pairs, in order. */
   Map<String, String> pairs(String key) {
     Map<String, String> pairs = new LinkedHashMap<>();
     for (String word : words(key)) {
@@ -73,12 +73,15 @@ record ImageBlock(String name, Map<String, List<List<String>>> rows) {
     return pairs;
   }
 
-  /** Returns whether a row has a word, or a pattern that it fits. */
+  /** Returns whether the key's row contains the value or a pattern that matches it. */
   boolean has(String key, String word) {
     return rows.containsKey(key) && fits(rows.get(key).get(0), word);
   }
 
-  /** A tag without a number is the newest image, and {@code 7} the newest of its major number. */
+  /**
+   * Returns whether a tag is at least the given version. A non-numeric tag counts as the newest
+   * image, and {@code 7} as the newest 7.x.
+   */
   private static boolean isFrom(String version, String tag) {
     Matcher numbers = VERSION.matcher(tag);
     return !numbers.lookingAt() || KafkaRelease.compare(numbers.group(), version) >= 0;

@@ -15,7 +15,10 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 
-/** Reads a login configuration, by the same tokens as the JDK and Kafka, up to its first fault. */
+/**
+ * Parses a JAAS configuration with the same tokenizer settings as the JDK and Kafka, stopping at
+ * the first error.
+ */
 final class JaasParser {
   private static final Set<String> FLAGS =
       Set.of("required", "requisite", "sufficient", "optional");
@@ -53,7 +56,7 @@ final class JaasParser {
         modules.add(module());
       }
       take('}', line, "a closing brace");
-      take(';', lineBefore, "a semicolon behind the closing brace");
+      take(';', lineBefore, "a semicolon after the closing brace");
       if (goesOn()) {
         sections.add(new Section(name, modules));
       }
@@ -83,18 +86,18 @@ final class JaasParser {
     while (goesOn() && tokens.ttype != ';') {
       int end = lineBefore;
       if (tokens.ttype == '}' || tokens.ttype == StreamTokenizer.TT_EOF) {
-        stop(end, "a semicolon behind the last option");
+        stop(end, "a semicolon after the last option");
       }
       String key = word("the name of an option");
-      // Without the semicolon the class of the next module is taken for an option.
+      // If a semicolon is missing, the next module's class name is parsed as an option.
       boolean isClass = key.indexOf('.') > 0;
       take(
           '=',
           isClass ? end : line,
-          isClass ? "a semicolon behind the last option" : "an equals sign");
+          isClass ? "a semicolon after the last option" : "an equals sign");
       options.put(key, word("the value of an option"));
     }
-    take(';', lineBefore, "a semicolon behind the last option");
+    take(';', lineBefore, "a semicolon after the last option");
     return new Module(type, options);
   }
 

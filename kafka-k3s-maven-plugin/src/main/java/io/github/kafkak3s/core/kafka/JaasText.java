@@ -7,19 +7,19 @@ import java.util.Map;
 import java.util.Optional;
 
 /**
- * A login configuration: the file that {@code -Djava.security.auth.login.config} names, or the
- * option {@code sasl.jaas.config}. Read as the JDK's {@code ConfigFile} and Kafka's
- * {@code JaasConfig} do. A NUL character stands for a part that is not known.
+ * A parsed JAAS configuration, from a {@code -Djava.security.auth.login.config} file or from {@code
+ * sasl.jaas.config}. Parsing follows the JDK's {@code ConfigFile} and Kafka's {@code JaasConfig}. A
+ * NUL character is a placeholder for unknown text.
  *
- * @param sections the sections of a file up to the fault; of an option one without a name
- * @param fault where reading ends, if it does
+ * @param sections the sections before the first error; a property value has one unnamed section
+ * @param fault the first syntax error, if any
  */
 public record JaasText(List<Section> sections, Optional<Fault> fault) {
   public JaasText {
     sections = List.copyOf(sections);
   }
 
-  /** The login modules of one purpose, {@code KafkaServer}. */
+  /** A named group of login modules, such as {@code KafkaServer}. */
   public record Section(String name, List<Module> modules) {
     public Section {
       modules = List.copyOf(modules);
@@ -29,8 +29,9 @@ public record JaasText(List<Section> sections, Optional<Fault> fault) {
   /**
    * A login module.
    *
-   * @param type its class
-   * @param options its options, passwords among them: no message may show their values
+   * @param type the module's class name
+   * @param options the module's options, which can include passwords and must never appear in
+   * messages
    */
   public record Module(String type, Map<String, String> options) {
     public Module {
@@ -38,7 +39,7 @@ public record JaasText(List<Section> sections, Optional<Fault> fault) {
     }
 
     /**
-     * Returns Kafka's own module of a mechanism.
+     * Returns Kafka's built-in login module for a SASL mechanism.
      *
      * @param mechanism the mechanism in upper case: PLAIN, SCRAM or OAUTHBEARER
      */
@@ -51,7 +52,7 @@ public record JaasText(List<Section> sections, Optional<Fault> fault) {
       return new Module("org.apache.kafka.common.security." + type + "LoginModule", options);
     }
 
-    /** Returns the option {@code sasl.jaas.config} that names this module alone. */
+    /** Formats this module as a {@code sasl.jaas.config} value. */
     public String option() {
       StringBuilder text = new StringBuilder(type).append(" required");
       options.forEach((name, value) -> text.append(' ')
@@ -62,7 +63,7 @@ public record JaasText(List<Section> sections, Optional<Fault> fault) {
       return text.append(';').toString();
     }
 
-    /** Returns the user that the module logs in; empty if there is none, or its name is unknown. */
+    /** Returns the module's user name; empty if it is missing or a placeholder. */
     public Optional<String> username() {
       return Optional.ofNullable(options.get("username"))
           .filter(name -> !name.isEmpty() && name.chars().noneMatch(c -> "\0$<".indexOf(c) >= 0));
@@ -75,19 +76,21 @@ public record JaasText(List<Section> sections, Optional<Fault> fault) {
   }
 
   /**
-   * What ends the reading.
+   * A syntax error.
    *
-   * @param line where it is, counted from 1
-   * @param expected what should stand there, in words
+   * @param line the 1-based line number
+   * @param expected a description of the expected token
    */
   public record Fault(int line, String expected) {}
 
-  /** Reads a file; empty where a part that is not known may hold more than a value. */
+  /** Parses a JAAS file; empty if an unknown part could change its structure. */
   public static Optional<JaasText> file(String text) {
     return new JaasParser(text, false).file();
   }
 
-  /** Reads the value of an option; empty where an unknown part may hold more than a value. */
+  /**
+   * Parses a {@code sasl.jaas.config} value; empty if an unknown part could change its structure.
+   */
   public static Optional<JaasText> option(String text) {
     return new JaasParser(text, true).option();
   }

@@ -3,11 +3,10 @@ package io.github.kafkak3s.core.kafka;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
-/** The log of a node with {@code logging.format: json}. */
+/** The log format used with {@code logging.format: json}. */
 public final class JsonLog {
   /**
-   * The pattern of log4j 2 that writes an event. Kafka's images lack the library of its JSON
-   * templates.
+   * The log4j 2 pattern for one JSON event. Kafka's images do not include the JSON template layout.
    */
   public static final String PATTERN = "{\"@timestamp\":\"%d{yyyy-MM-dd'T'HH:mm:ss.SSS'Z'}{UTC}\","
       + "\"level\":\"%p\",\"message\":\"%enc{%m}{JSON}\",\"logger\":\"%enc{%c}{JSON}\","
@@ -22,7 +21,7 @@ public final class JsonLog {
 
   private JsonLog() {}
 
-  /** Returns a log as Kafka writes it by itself; other lines stay as they are. */
+  /** Converts JSON log lines to Kafka's standard text format. Other lines are unchanged. */
   public static String toText(String log) {
     return log.contains("{\"@timestamp\":")
         ? EVENT

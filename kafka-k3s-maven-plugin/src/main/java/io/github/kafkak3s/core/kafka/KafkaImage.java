@@ -9,15 +9,15 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /**
- * What an image of Kafka does by itself: one block of {@code images.txt}, told by the end of its
- * repository, whatever the registry. There is one instance for each block. What a block does not
- * say is empty here.
+ * The built-in behaviour of a Kafka container image, from {@code images.txt}. Images are identified
+ * by repository suffix on any registry, with one instance per entry. Methods return empty values
+ * for facts that the entry omits.
  */
 public final class KafkaImage {
   private static final List<KafkaImage> ALL =
       ImageBlock.read().values().stream().map(KafkaImage::new).toList();
 
-  /** Any image without a block: nothing is known of what it does by itself. */
+  /** Any image that is not listed, whose behaviour is unknown. */
   public static final KafkaImage OTHER = ALL.get(0);
 
   public static final KafkaImage APACHE = of("apache/kafka");
@@ -42,7 +42,10 @@ public final class KafkaImage {
     return ALL;
   }
 
-  /** Returns what is known of a repository such as {@code harbor.lan/hub/apache/kafka}. */
+  /**
+   * Returns the image for a repository such as {@code harbor.lan/hub/apache/kafka}, or {@link
+   * #OTHER}.
+   */
   public static KafkaImage of(String repository) {
     for (KafkaImage image : ALL) {
       for (String name : image.names) {
@@ -55,8 +58,8 @@ public final class KafkaImage {
   }
 
   /**
-   * Returns the image of a cluster of kafka.yaml: with Java, maintained, and free to use for
-   * several brokers; empty where a repository is none of these.
+   * Returns the image if kafka.yaml supports it. Supported images are JVM-based, maintained and
+   * free to use with several brokers.
    */
   public static Optional<KafkaImage> ofCluster(String repository) {
     KafkaImage image = of(repository);
@@ -65,19 +68,19 @@ public final class KafkaImage {
         : Optional.empty();
   }
 
-  /** Returns the usual name of its repository. */
+  /** Returns the canonical repository name, or an empty string for an unknown image. */
   public String displayName() {
     return isKnown() ? block.name() : "";
   }
 
-  /** Returns whether it is one of the images whose entrypoint is known. */
+  /** Returns whether the image's entrypoint behaviour is known. */
   public boolean isKnown() {
     return this != OTHER;
   }
 
   /**
-   * Returns whether the entrypoint turns every variable that begins with {@code KAFKA_} into an
-   * option, and writes the whole properties file by itself.
+   * Returns whether the entrypoint generates the whole properties file from all {@code KAFKA_}
+   * environment variables.
    */
   public boolean takesEveryVariable() {
     return prefix.equals("KAFKA_");
@@ -91,7 +94,10 @@ public final class KafkaImage {
     return block.has("maker", "confluent");
   }
 
-  /** Returns whether Kafka runs on a JVM, started by Kafka's scripts; so does any unknown image. */
+  /**
+   * Returns whether Kafka runs on a JVM started by Kafka's scripts. Assumed true for unknown
+   * images.
+   */
   public boolean hasJava() {
     return !isKnown() || block.word("java").isPresent();
   }
@@ -108,22 +114,22 @@ public final class KafkaImage {
         : APACHE.tool(name);
   }
 
-  /** Returns whether Kafka's scripts are found without their directory. */
+  /** Returns whether Kafka's scripts are on the {@code PATH}. */
   public boolean hasToolsOnPath() {
     return block.has("tools-on-path", "yes");
   }
 
-  /** Returns the directory of the scripts and templates that the entrypoint runs by. */
+  /** Returns the directory of the entrypoint's scripts and templates. */
   public String entrypointDirectory() {
     return block.word("entrypoint").orElse("");
   }
 
-  /** Returns the programs without which the entrypoint starts nothing. */
+  /** Returns the programs that the entrypoint needs to start Kafka. */
   public List<String> startPrograms() {
     return block.words("starts");
   }
 
-  /** Returns how the paths of programs begin that not every image of Kafka has. */
+  /** Returns the path prefixes of programs that are specific to this image. */
   public List<String> ownPaths() {
     return block.words("own-paths");
   }
@@ -138,7 +144,7 @@ public final class KafkaImage {
     return block.word("writes");
   }
 
-  /** Returns the mounted properties files that the entrypoint reads, the first one found. */
+  /** Returns the mounted properties files that the entrypoint looks for, in order of precedence. */
   public List<String> readFiles() {
     return block.words("reads");
   }
@@ -148,37 +154,37 @@ public final class KafkaImage {
     return block.words("volumes");
   }
 
-  /** Returns where the JVM's and Kafka's own log files go by default. */
+  /** Returns the default directory for JVM and Kafka log files. */
   public Optional<String> logDirectory() {
     return block.word("logs");
   }
 
-  /** Returns the variables that give the entrypoint the cluster id, the first one found. */
+  /** Returns the environment variables that set the cluster id, in order of precedence. */
   public List<String> clusterIdVariables() {
     return block.words("cluster-id");
   }
 
-  /** Returns the cluster id that the entrypoint takes where it is given none. */
+  /** Returns the cluster id that the entrypoint uses if none is set. */
   public Optional<String> defaultClusterId() {
     return block.word("default-cluster-id");
   }
 
-  /** Returns the numeric user of the newest tags; 0 where it is unknown. */
+  /** Returns the user id of the newest tags, or 0 if unknown. */
   public long user() {
     return Long.parseLong(user("latest").orElse("0"));
   }
 
-  /** Returns the numeric user that a tag runs as. */
+  /** Returns the user id that the given tag runs as. */
   public Optional<String> user(String tag) {
     return block.words("user", tag).stream().findFirst();
   }
 
-  /** Returns what {@code /bin/sh} is: ash, bash or dash. */
+  /** Returns the shell behind {@code /bin/sh}: ash, bash or dash. */
   public String shell(String tag) {
     return String.join("", block.words("shell", tag));
   }
 
-  /** Returns the oldest Java release that a tag may have; 0 for none. */
+  /** Returns the oldest Java release that the tag may contain, or 0 if it has no Java. */
   public int java(String tag) {
     return block.words("java", tag).stream()
         .mapToInt(Integer::parseInt)
@@ -186,12 +192,15 @@ public final class KafkaImage {
         .orElse(0);
   }
 
-  /** Returns the architectures of a tag, by their names in Kubernetes. */
+  /** Returns the CPU architectures of a tag, using Kubernetes names. */
   public Set<String> architectures(String tag) {
     return Set.copyOf(block.words("architectures", tag));
   }
 
-  /** Returns whether an image may hold a file by itself: none holds what is scratch. */
+  /**
+   * Returns whether the image itself may contain the file. Files in scratch directories are never
+   * part of an image.
+   */
   public boolean mayHold(String path) {
     return !begins(path, List.of("/tmp/", "/run/"))
         && (!isKnown() || begins(path, block.words("holds")));
@@ -202,7 +211,10 @@ public final class KafkaImage {
     return begins(path, block.words("jars"));
   }
 
-  /** Returns whether the image may set a variable by itself; any where the image is not known. */
+  /**
+   * Returns whether the image itself may set the environment variable. Always true for unknown
+   * images.
+   */
   public boolean maySet(String variable) {
     return !isKnown() || begins(variable, OTHER.block.words("set-by-known"));
   }
@@ -211,19 +223,23 @@ public final class KafkaImage {
     return beginnings.stream().anyMatch(text::startsWith);
   }
 
-  /** Returns whether no other image reads a variable. */
+  /** Returns whether only this image reads the environment variable. */
   public boolean isOwnVariable(String variable) {
     return block.has("own-variables", variable);
   }
 
-  /** Returns the variable that the entrypoint sets to the output of the command in another one. */
+  /**
+   * If the variable holds a command that the entrypoint runs, returns the variable that receives
+   * its output.
+   */
   public Optional<String> setByCommand(String variable) {
     return Optional.ofNullable(block.pairs("commands").get(variable));
   }
 
   /**
-   * Returns the option that the image makes of a variable: prefix off, lower case, {@code _} to a
-   * dot, {@code __} to {@code _}, {@code ___} to a hyphen.
+   * Returns the Kafka property that the image derives from an environment variable: the prefix is
+   * removed, the name is lower-cased, {@code _} becomes a dot, {@code __} becomes {@code _} and
+   * {@code ___} becomes a hyphen.
    */
   public Optional<String> option(String variable) {
     String start = block.has("short-names", variable) ? "KAFKA_" : prefix;
@@ -241,14 +257,17 @@ public final class KafkaImage {
     return Optional.of(name);
   }
 
-  /** Returns the variable that gives the image an option. */
+  /** Returns the environment variable that sets a Kafka property in this image. */
   public Optional<String> variable(String option) {
     String name =
         option.replace("_", "__").replace("-", "___").replace('.', '_').toUpperCase(Locale.ROOT);
     return isKnown() ? Optional.of(prefix + name) : Optional.empty();
   }
 
-  /** Returns the options that the image writes by itself, of those that a release has. */
+  /**
+   * Returns the properties that the image sets by default, limited to properties that the release
+   * defines.
+   */
   public Map<String, String> defaultOptions(OptionCatalogue catalogue) {
     Map<String, String> options = block.pairs("options");
     options.keySet().removeIf(name -> catalogue.broker(name).isEmpty());
@@ -256,8 +275,8 @@ public final class KafkaImage {
   }
 
   /**
-   * Returns the Kafka line ({@code 4.1}) that a tag of this image holds; empty where the tag does
-   * not say it or is not in Confluent's table.
+   * Returns the Kafka minor version, such as {@code 4.1}, in a tag of this image; empty if it
+   * cannot be determined.
    */
   public Optional<String> kafkaLine(String tag) {
     Matcher matcher = LINE.matcher(tag);
@@ -266,8 +285,8 @@ public final class KafkaImage {
   }
 
   /**
-   * Returns the release that a tag names, {@code 4.3.2} or {@code 4.3.2-ours}; empty where it names
-   * none, as Confluent's do.
+   * Returns the Kafka release in a tag such as {@code 4.3.2} or {@code 4.3.2-custom}; empty for
+   * other tags, including Confluent's.
    */
   public Optional<KafkaRelease> release(String tag) {
     Matcher matcher = FULL.matcher(tag);
@@ -277,8 +296,8 @@ public final class KafkaImage {
   }
 
   /**
-   * Returns why a tag does not fit a release, {@code cp-kafka 8.0.2 is Kafka 4.0, not 4.3.1}; empty
-   * where it may.
+   * Returns a message such as {@code cp-kafka 8.0.2 is Kafka 4.0, not 4.3.1} if the tag does not
+   * match the release.
    */
   public Optional<String> misfit(String tag, KafkaRelease release) {
     String name = block.name().substring(block.name().indexOf('/') + 1);

@@ -4,14 +4,15 @@ import java.util.Locale;
 import java.util.Optional;
 
 /**
- * One option as one Kafka release defines it ({@code org.apache.kafka.common.config.ConfigDef}).
+ * A config property as defined by one Kafka release ({@code
+ * org.apache.kafka.common.config.ConfigDef}).
  *
- * @param name its name, {@code min.insync.replicas}
- * @param type the type of its values
- * @param defaultValue what Kafka uses where the option is not written; empty for none
- * @param constraint what Kafka's validator accepts beyond the type, in the catalogue's own words;
- *     empty for everything
- * @param brokerName for a topic's option the broker option that gives its default; else empty
+ * @param name the property name, such as {@code min.insync.replicas}
+ * @param type the value type
+ * @param defaultValue Kafka's default, if any
+ * @param constraint the validator in the catalogue's notation; empty if any value of the type is
+ * valid
+ * @param brokerName for a topic property, the broker property that supplies its default
  */
 public record KafkaOption(
     String name,
@@ -20,25 +21,24 @@ public record KafkaOption(
     String constraint,
     Optional<String> brokerName) {
 
-  /** The type of an option's values. */
+  /** The value types of Kafka's {@code ConfigDef}. */
   public enum Type {
     /** {@code true} or {@code false}, in any case. */
     BOOLEAN,
-    /** Text. */
     STRING,
-    /** Whole number of 32 bits. */
+    /** A 32-bit integer. */
     INT,
-    /** Whole number of 16 bits. */
+    /** A 16-bit integer. */
     SHORT,
-    /** Whole number of 64 bits. */
+    /** A 64-bit integer. */
     LONG,
-    /** Number. */
+    /** A floating-point number. */
     DOUBLE,
-    /** Texts parted by commas; blanks around a comma do not count. */
+    /** A comma-separated list. Spaces around commas are ignored. */
     LIST,
     /** Name of a Java class. */
     CLASS,
-    /** Text that Kafka never shows. */
+    /** A string that Kafka never logs or returns. */
     PASSWORD
   }
 
@@ -49,22 +49,21 @@ public record KafkaOption(
     };
   }
 
-  /** Returns whether values of this option are secrets. */
+  /** Returns whether this property's values are secrets. */
   public boolean isPassword() {
     return type == Type.PASSWORD;
   }
 
   /**
-   * Returns why Kafka's own definition rejects a value, such as {@code "many" is not a whole number
-   * (INT)}; empty where it accepts it. A value with a reference to a config provider,
-   * {@code ${env:X}}, is not judged, since only the pod knows it. That a class exists is not judged
-   * either. Never contains a secret.
+   * Returns why Kafka rejects a value, such as {@code "many" is not a whole number (INT)}, or empty
+   * if it is valid. Config provider references such as {@code ${env:X}} and the existence of
+   * classes are not checked. The message never contains a secret.
    */
   public Optional<String> problem(String value) {
     return ProviderReference.isIn(value) ? Optional.empty() : Constraint.problem(this, value);
   }
 
-  /** Returns a value that is accepted as Kafka shows it, so that both can be compared. */
+  /** Normalizes a valid value to the form that Kafka reports, for comparison. */
   public String shown(String value) {
     String text = value.strip();
     return switch (type) {
@@ -76,7 +75,7 @@ public record KafkaOption(
     };
   }
 
-  /** Returns what to do where a number has been written with a unit; empty for other faults. */
+  /** Returns help for a number written with a unit, or an empty string for other errors. */
   public String unitHelp(String value) {
     if (!isNumber() || !value.strip().matches("[0-9.]+ *[A-Za-z]+")) {
       return "";

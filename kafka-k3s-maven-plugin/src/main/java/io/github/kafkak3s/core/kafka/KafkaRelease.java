@@ -3,33 +3,33 @@ package io.github.kafkak3s.core.kafka;
 import io.github.kafkak3s.core.kafka.KafkaReleases.Threshold;
 
 /**
- * One exact Kafka release; ordered from the oldest to the newest.
+ * An exact Kafka release, ordered from oldest to newest.
  *
- * @param version full release number, {@code 4.3.1}
- * @param catalogue the release whose options stand for its own: itself, or for a patch release that
- *     is newer than this plugin the last one known of its line
- * @param metadataVersion the metadata version that a new cluster of this release is formatted with,
- *     {@code 4.3-IV0} (Kafka's {@code MetadataVersion.LATEST_PRODUCTION})
+ * @param version the full release number, such as {@code 4.3.1}
+ * @param catalogue the release whose property definitions apply: this release or, if it is newer
+ * than the plugin, the latest known patch of its minor version
+ * @param metadataVersion the metadata version of new clusters, such as {@code 4.3-IV0} (Kafka's
+ * {@code MetadataVersion.LATEST_PRODUCTION})
  */
 public record KafkaRelease(String version, String catalogue, String metadataVersion)
     implements Comparable<KafkaRelease> {
 
-  /** Returns a later release of which no more is known than of this one. */
+  /** Returns a later release that is assumed to behave like this release. */
   KafkaRelease later(String version) {
     return new KafkaRelease(version, catalogue, metadataVersion);
   }
 
-  /** Returns whether it is the release of a threshold, or a later one. */
+  /** Returns whether this release is at or above the threshold. */
   public boolean has(Threshold threshold) {
     return threshold.isIn(version);
   }
 
-  /** Returns whether its own options are known, not only those of an earlier release. */
+  /** Returns whether the plugin has the property definitions of this exact release. */
   public boolean isKnown() {
     return version.equals(catalogue);
   }
 
-  /** Returns major and minor number, {@code 4.3}: releases of one line differ in their patches. */
+  /** Returns the major and minor version, such as {@code 4.3}. */
   public String line() {
     return version.substring(0, version.lastIndexOf('.'));
   }

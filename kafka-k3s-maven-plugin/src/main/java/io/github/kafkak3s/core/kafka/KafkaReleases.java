@@ -6,21 +6,23 @@ import java.util.Optional;
 import java.util.regex.Pattern;
 
 /**
- * All that is known of the releases of Kafka, but for their options. A new one is one run of
- * {@code src/catalogue} and its row here; that tool's tests ask Kafka itself whether the row is
- * right.
+ * The supported Kafka releases and their features. To add a release, run {@code src/catalogue} and
+ * add a row here; that tool's tests verify the row against Kafka.
  */
 public final class KafkaReleases {
   /**
-   * The releases with the same major and minor number.
+   * The releases of one minor version.
    *
-   * @param releases how many patch releases can be compiled for, from {@code .0} on
-   * @param metadata the metadata versions that were meant for production, each with the levels of
-   *     features that new clusters have from it on
+   * @param releases the number of supported patch releases, starting at {@code .0}
+   * @param metadata the production metadata versions, each with the feature levels that it enables
+   * in new clusters
    */
   record Line(String number, int releases, List<String> metadata) {}
 
-  /** From 3.3-IV3, the oldest metadata version that every supported release takes. */
+  /**
+   * All minor versions since 3.3-IV3, the oldest metadata version that every supported release
+   * accepts.
+   */
   static final List<Line> LINES = List.of(
       line("3.3", 0, "IV3"),
       line("3.4", 0, "IV0"),
@@ -36,15 +38,15 @@ public final class KafkaReleases {
       line("4.4", 1, "IV0 share.version=2", "IV1", "IV2"));
 
   /**
-   * What Kafka does from a release on. Other packages ask {@link KafkaRelease#has}, and never
-   * compare with a number.
+   * Version-dependent Kafka behaviour. Use {@link KafkaRelease#has} instead of comparing version
+   * numbers.
    */
   public enum Threshold {
-    /** The oldest removal of options that is known: they are in no catalogue. */
+    /** The oldest known property removals, which predate every catalogue. */
     OLDEST_REMOVALS("3.0"),
-    /** The entrypoint of Confluent's image starts KRaft mode: Confluent Platform 7.4. */
+    /** The entrypoint of Confluent's image supports KRaft mode (Confluent Platform 7.4). */
     KRAFT_IN_CONFLUENT("3.4"),
-    /** The cluster id of a disk is compared as text, no longer as the UUID that it stands for. */
+    /** A disk's cluster id is compared as a string instead of as a UUID. */
     CLUSTER_ID_AS_TEXT("3.7"),
     /** The host of a voter must not be 0.0.0.0. */
     ROUTABLE_VOTERS("3.8"),
@@ -54,27 +56,30 @@ public final class KafkaReleases {
     KRAFT_ONLY("4.0"),
     /** Requests of clients older than 2.1 are rejected (KIP-896). */
     NO_OLD_CLIENTS("4.0"),
-    /** Kafka logs by log4j 2. */
+    /** Kafka uses log4j 2. */
     LOG4J2("4.0"),
-    /** The options {@code share.coordinator.*} exist. */
+    /** The {@code share.coordinator.*} properties exist. */
     SHARE_GROUPS("4.0"),
     /** OAuth reads only the URLs that a system property allows. */
     OAUTH_ALLOWED_URLS("4.0"),
-    /** New clusters have eligible leader replicas, and keep their first min ISR (KIP-966). */
+    /** New clusters use eligible leader replicas and persist their initial min ISR (KIP-966). */
     ELIGIBLE_LEADERS("4.1"),
-    /** A static quorum can become a dynamic one, and so get more controllers. */
+    /** A static quorum can be upgraded to a dynamic quorum, which allows adding controllers. */
     QUORUM_UPGRADE("4.1"),
-    /** Controllers were tried with the program that asks the others before it formats a disk. */
+    /**
+     * The format guard, which queries the other controllers before formatting a disk, has been
+     * tested.
+     */
     GUARDED_FORMAT("4.1"),
-    /** ACLs have the operation of this name. */
+    /** ACLs support the TWO_PHASE_COMMIT operation. */
     TWO_PHASE_COMMIT("4.1"),
-    /** Controllers join a dynamic quorum by themselves. */
+    /** Controllers join a dynamic quorum automatically. */
     AUTO_JOIN("4.2"),
     /** Share groups need no configuration (KIP-932). */
     SHARE_GROUPS_BY_DEFAULT("4.2"),
     /** {@code kafka-cluster} has {@code --command-config}, as all other tools do. */
     COMMAND_CONFIG("4.2"),
-    /** The validator of OAuth tokens demands an expected issuer and audience. */
+    /** The OAuth token validator requires an expected issuer and audience. */
     OAUTH_EXPECTED_CLAIMS("4.4");
 
     private final String since;
@@ -83,17 +88,23 @@ public final class KafkaReleases {
       this.since = since;
     }
 
-    /** Returns the first line, {@code 4.1}, or the first release where it is a patch. */
+    /** Returns the first version with this behaviour, such as {@code 4.1} or {@code 3.9.1}. */
     public String since() {
       return since;
     }
 
-    /** Returns whether a release or a line has it, {@code 2.8}; it need not be supported. */
+    /**
+     * Returns whether the given version has this behaviour. Unsupported versions such as {@code
+     * 2.8} are allowed.
+     */
     public boolean isIn(String version) {
       return KafkaRelease.compare(version, since) >= 0;
     }
 
-    /** Returns whether a metadata version is at least the newest one of the threshold's line. */
+    /**
+     * Returns whether a metadata version is at least the newest metadata version of this
+     * threshold's release.
+     */
     public boolean isInMetadataVersion(String version) {
       return MetadataVersions.compare(version, since) >= 0;
     }
@@ -131,8 +142,8 @@ public final class KafkaReleases {
   }
 
   /**
-   * Returns the release of a full version such as {@code 4.3.1}. A patch release that is newer than
-   * this plugin is taken for the last one known of its line; empty where the line is not known.
+   * Finds the release for a full version such as {@code 4.3.1}. A patch release newer than the
+   * plugin is treated like the latest known patch. Returns empty for an unknown minor version.
    */
   public static Optional<KafkaRelease> find(String version) {
     for (KafkaRelease release : ALL) {
@@ -147,8 +158,8 @@ public final class KafkaReleases {
   }
 
   /**
-   * Returns the release that stands for any version: the nearest, and for a later line than all
-   * that are known the newest under the version's own number, whose options may be more.
+   * Returns the best known match for any version. A version newer than all known releases keeps its
+   * own number and may have unknown properties.
    */
   public static KafkaRelease closest(String version) {
     KafkaRelease newest = newest();
@@ -162,8 +173,8 @@ public final class KafkaReleases {
   }
 
   /**
-   * Returns the release to propose for a version that is not known: the newest of its line
-   * ({@code 4.3}, {@code 4.3.9}), of its major number ({@code 3}, {@code 3.7.2}), or of all.
+   * Returns the release to suggest for an unknown version: the newest with the same minor version,
+   * otherwise with the same major version, otherwise the newest overall.
    */
   public static KafkaRelease nearest(String version) {
     KafkaRelease nearest = newest();
@@ -178,7 +189,7 @@ public final class KafkaReleases {
     return nearest;
   }
 
-  /** Returns the newest release that lacks what a threshold brings. */
+  /** Returns the newest release below the threshold. */
   public static KafkaRelease lastBefore(Threshold threshold) {
     int first = 0;
     while (!ALL.get(first).has(threshold)) {

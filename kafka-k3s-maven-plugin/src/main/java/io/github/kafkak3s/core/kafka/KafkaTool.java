@@ -4,9 +4,9 @@ import java.util.Optional;
 import java.util.Set;
 
 /**
- * A program of Kafka's {@code bin} directory that each release from 3.9 to 4.4 has.
+ * A script in Kafka's {@code bin} directory that exists in every release from 3.9 to 4.4.
  *
- * @param name its name without {@code .sh}, as {@code kafka-topics}
+ * @param name the name without {@code .sh}, such as {@code kafka-topics}
  */
 public record KafkaTool(String name) {
   private static final String ENDING = ".sh";
@@ -18,7 +18,7 @@ public record KafkaTool(String name) {
       kafka-topics kafka-transactions \
       """.split(" "));
 
-  /** Returns the tool that a file's name is of, with {@code .sh} or without; no directory. */
+  /** Returns the tool for a file name without a directory. The {@code .sh} suffix is optional. */
   public static Optional<KafkaTool> of(String file) {
     String name = file.endsWith(ENDING) ? file.substring(0, file.length() - ENDING.length()) : file;
     return NAMES.contains(name) ? Optional.of(new KafkaTool(name)) : Optional.empty();

@@ -5,21 +5,20 @@ import java.util.Locale;
 import java.util.Optional;
 
 /**
- * One entry of {@code listeners} or {@code advertised.listeners}:
- * {@code CLIENT://kafka-0.kafka:9092}.
+ * An entry of {@code listeners} or {@code advertised.listeners}, such as {@code
+ * CLIENT://kafka-0.kafka:9092}.
  *
- * @param name the listener's name in upper case, as Kafka normalises it
- * @param host name or address, an IPv6 address without brackets; empty for every address of the
- *     host
- * @param port TCP port, 0 to 65535
+ * @param name the listener name, normalized to upper case
+ * @param host a name or address, with IPv6 unbracketed; empty for all interfaces
+ * @param port the TCP port, 0 to 65535
  */
 public record ListenerAddress(String name, String host, int port) {
   private static final String SCHEME_END = "://";
 
   /**
-   * Reads one entry as {@code SocketServerConfigs.URI_PARSE_REGEXP} does; empty where it is no
-   * address of a listener. Of two entries without a comma, Kafka takes the first as part of the
-   * name, and then finds no protocol for it.
+   * Parses an entry like {@code SocketServerConfigs.URI_PARSE_REGEXP}; empty if it is invalid. Two
+   * entries without a comma are invalid: Kafka would read the first as part of the name and find no
+   * protocol for it.
    */
   public static Optional<ListenerAddress> parse(String entry) {
     int end = entry.lastIndexOf(SCHEME_END);
@@ -38,15 +37,12 @@ public record ListenerAddress(String name, String host, int port) {
     return Optional.of(new ListenerAddress(name, address.get().host(), port));
   }
 
-  /**
-   * Reads the whole option in the order of its text; empty where any entry is no address of a
-   * listener.
-   */
+  /** Parses a comma-separated listener list in order; empty if any entry is invalid. */
   public static Optional<List<ListenerAddress>> parseAll(String listeners) {
     return CommaList.parse(listeners, ListenerAddress::parse);
   }
 
-  /** Returns the entry as Kafka reads it. */
+  /** Formats the entry in Kafka's syntax. */
   @Override
   public String toString() {
     return name + "://" + (host.contains(":") ? "[" + host + "]" : host) + ":" + port;

@@ -6,21 +6,21 @@ import java.util.Locale;
 import java.util.Optional;
 
 /**
- * An option of one listener: {@code listener.name.<listener>.<option>} (KIP-103), or with a SASL
- * mechanism in lower case before the option (KIP-86).
+ * A per-listener property: {@code listener.name.<listener>.<option>} (KIP-103), optionally with a
+ * lower-case SASL mechanism before the option (KIP-86).
  *
- * @param option what follows the listener's name; empty where nothing does
+ * @param option the part after the listener name; may be empty
  */
 public record ListenerOption(String option) {
-  /** What every option of a listener begins with. */
+  /** The prefix of all per-listener properties. */
   static final String PREFIX = "listener.name.";
 
-  /** Returns what every option of one listener begins with: {@code listener.name.client.}. */
+  /** Returns the property prefix for a listener, such as {@code listener.name.client.}. */
   public static String prefix(String listener) {
     return PREFIX + listener.toLowerCase(Locale.ROOT) + ".";
   }
 
-  /** Reads a name; empty where it is no option of a listener. */
+  /** Parses a property name; empty if it is not a per-listener property. */
   static Optional<ListenerOption> parse(String name) {
     if (!name.startsWith(PREFIX)) {
       return Optional.empty();
@@ -34,7 +34,7 @@ public record ListenerOption(String option) {
     return plain.isEmpty() && isOfMechanism() ? catalogue.broker(withoutMechanism()) : plain;
   }
 
-  /** Returns what a release makes of it. */
+  /** Returns whether the release recognizes this property. */
   OptionStatus status(OptionCatalogue catalogue) {
     if (option.isEmpty()) {
       return OptionStatus.of(

@@ -1,16 +1,16 @@
 package io.github.kafkak3s.core.kafka;
 
 /**
- * What the disks of the brokers keep of a topic with tiered storage (KIP-405), beside the retention
- * of all its records: the checks of {@code LogConfig}.
+ * The checks that Kafka's {@code LogConfig} applies to the local retention of tiered storage topics
+ * (KIP-405).
  */
 public final class LocalRetention {
-  /** The value for as much as the retention of all records. */
+  /** The special value that makes local retention equal to total retention. */
   public static final long SAME = -2;
 
   private LocalRetention() {}
 
-  /** Returns whether Kafka rejects the pair: the disks would keep more than there is. */
+  /** Returns whether local retention exceeds total retention, which Kafka rejects. */
   public static boolean isAbove(long local, long total) {
     return total >= 0 && local != SAME && (local < 0 || local > total);
   }

@@ -11,7 +11,7 @@ import java.util.TreeMap;
  * {@code org.apache.kafka.server.common.MetadataVersion}.
  */
 public final class MetadataVersions {
-  /** Each version, followed by the levels of features that it brings. */
+  /** Each metadata version, followed by the feature levels that it enables. */
   private static final List<String[]> OLDEST_FIRST = read();
 
   private static final int LEVEL_OF_OLDEST = 7;
@@ -29,9 +29,9 @@ public final class MetadataVersions {
   }
 
   /**
-   * Returns why a release cannot format a disk with a metadata version; empty where it can.
+   * Returns why a release cannot format a disk with a metadata version, or empty if it can.
    *
-   * @param version {@code 4.3-IV0}, or {@code 4.3} for the newest of a line
+   * @param version a version such as {@code 4.3-IV0}, or {@code 4.3} for the newest in that release
    */
   public static Optional<String> problem(KafkaRelease release, String version) {
     String newest = release.metadataVersion();
@@ -42,17 +42,17 @@ public final class MetadataVersions {
   }
 
   /**
-   * Compares two versions, {@code 4.3-IV0}, or {@code 4.3} for the newest of a line; one that is
-   * not known is older than all others.
+   * Compares two metadata versions such as {@code 4.3-IV0} or {@code 4.3}. Unknown versions sort
+   * first.
    */
   public static int compare(String one, String other) {
     return Integer.compare(position(one), position(other));
   }
 
   /**
-   * Returns the levels of the features of a cluster that is formatted with a version, by name,
-   * {@code metadata.version} among them. {@code kraft.version} is none of them: a cluster whose
-   * voters stand in its files keeps 0, and a raised one never comes down.
+   * Returns the feature levels, including {@code metadata.version}, of a cluster formatted with the
+   * given version. {@code kraft.version} is excluded: it stays 0 with a static quorum and can never
+   * be lowered.
    */
   public static SortedMap<String, Integer> features(String version) {
     SortedMap<String, Integer> levels = new TreeMap<>();

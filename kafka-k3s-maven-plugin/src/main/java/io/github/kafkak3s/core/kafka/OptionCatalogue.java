@@ -15,23 +15,23 @@ import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
 
 /**
- * The options of one exact Kafka release, extracted from Kafka's own definitions
- * ({@code src/catalogue}); patch releases differ, so there is one for each. Immutable. Reading one
- * costs a few milliseconds: keep it while it is needed.
+ * The config properties of one exact Kafka release, extracted from Kafka by {@code src/catalogue}.
+ * Each patch release has its own catalogue. Instances are immutable and take a few milliseconds to
+ * load, so reuse them.
  */
 public final class OptionCatalogue {
   private final KafkaRelease release;
 
   /**
-   * By kind and name the line that defines an option; most options are never asked for, so none is
-   * parsed before.
+   * The unparsed definition of each property, by kind and name. Parsing is lazy because most are
+   * never used.
    */
   private final Map<OptionKind, Map<String, String>> lines = new EnumMap<>(OptionKind.class);
 
-  /** The options that were asked for, by kind and name. */
+  /** The definitions parsed so far, by kind and name. */
   private final Map<OptionKind, Map<String, KafkaOption>> parsed = new EnumMap<>(OptionKind.class);
 
-  /** Read with the first name that is not found, and kept: names come again. */
+  /** Loaded on the first unknown property name, then cached. */
   private volatile OptionHistory history;
 
   private OptionCatalogue(KafkaRelease release) {
@@ -42,7 +42,7 @@ public final class OptionCatalogue {
     }
   }
 
-  /** Reads the options of a release of {@link KafkaReleases}, or those that stand for them. */
+  /** Loads the catalogue for a release from {@link KafkaReleases}. */
   public static OptionCatalogue of(KafkaRelease release) {
     OptionCatalogue catalogue = new OptionCatalogue(release);
     Map<String, Boolean> included = new HashMap<>();
@@ -58,7 +58,10 @@ public final class OptionCatalogue {
     return catalogue;
   }
 
-  /** Compares each range of releases once: few lines have one of their own. */
+  /**
+   * Returns whether a definition applies to the release. Results are cached because many lines
+   * share a range.
+   */
   private static boolean isIncluded(
       String line, KafkaRelease release, Map<String, Boolean> included) {
     return included.computeIfAbsent(
@@ -74,7 +77,7 @@ public final class OptionCatalogue {
     throw new IllegalStateException(line);
   }
 
-  /** Returns what became of options in other releases. */
+  /** Returns the history of properties across releases. */
   OptionHistory history() {
     OptionHistory read = history;
     if (read == null) {
@@ -89,14 +92,14 @@ public final class OptionCatalogue {
   }
 
   /**
-   * Returns an option of nodes by its name; forms with {@code listener.name.} are what
-   * {@link #status} is for.
+   * Returns a broker or controller property by name. Use {@link #status} for {@code listener.name.}
+   * forms.
    */
   public Optional<KafkaOption> broker(String name) {
     return option(OptionKind.BROKER, name);
   }
 
-  /** Returns Kafka's default of an option of nodes; empty where it has none. */
+  /** Returns Kafka's default for a broker property, or an empty string if it has none. */
   public String defaultOf(String name) {
     return broker(name).flatMap(KafkaOption::defaultValue).orElse("");
   }
@@ -106,7 +109,7 @@ public final class OptionCatalogue {
         .map(line -> parsed.get(kind).computeIfAbsent(name, unparsed -> OptionLine.parse(line)));
   }
 
-  /** Returns all options of a kind, sorted by name. */
+  /** Returns all properties of a kind, sorted by name. */
   public List<KafkaOption> options(OptionKind kind) {
     return lines.get(kind).values().stream().map(OptionLine::parse).toList();
   }
@@ -116,11 +119,10 @@ public final class OptionCatalogue {
   }
 
   /**
-   * Returns what the release makes of an option's name.
+   * Returns whether this release recognizes a property name.
    *
-   * @param kind where the option stands
-   * @param file the whole properties file of a node, for the plug-ins that it names: their own
-   *     options are accepted
+   * @param kind the scope in which the property is set
+   * @param file the node's complete config, used to allow the properties of configured plugins
    */
   public OptionStatus status(OptionKind kind, String name, Map<String, String> file) {
     Optional<KafkaOption> option = option(kind, name);
@@ -136,7 +138,10 @@ public final class OptionCatalogue {
     return mayBeNew(kind, name, status) ? OptionStatus.outside() : status;
   }
 
-  /** Patch releases have brought options, some of them taken over from later lines. */
+  /**
+   * Returns whether a patch release newer than the plugin may have added or backported the
+   * property.
+   */
   private boolean mayBeNew(OptionKind kind, String name, OptionStatus status) {
     return !release.isKnown()
         && (status.status() == Status.LATER
@@ -167,7 +172,7 @@ public final class OptionCatalogue {
     return mayBePlugIns ? OptionStatus.outside() : status;
   }
 
-  // A plug-in's own option does not begin like the Kafka option that it is nearest to.
+  // A typo shares its first segment with the nearest Kafka property; a plugin's property does not.
   private boolean isMisspelt(OptionKind kind, String name) {
     int dot = name.indexOf('.');
     String head = dot < 0 ? name : name.substring(0, dot + 1);

@@ -3,10 +3,7 @@ package io.github.kafkak3s.core.kafka;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
 
-/**
- * Keeps each release's options for the length of one run, since reading them costs milliseconds.
- * Thread-safe.
- */
+/** A thread-safe cache of each release's property catalogue for one run. */
 public final class OptionCatalogues {
   private final Map<String, OptionCatalogue> known = new ConcurrentHashMap<>();
 

@@ -7,8 +7,8 @@ import java.util.Map;
 import java.util.Optional;
 
 /**
- * Which releases of the catalogue have an option, and which clients have one that no node, topic or
- * group has. Read only when a name is not found.
+ * Records which releases define each property, and which properties exist only in clients. Loaded
+ * only when a name is not found.
  */
 final class OptionHistory {
   private final Map<String, String> releases = new HashMap<>();
@@ -25,12 +25,15 @@ final class OptionHistory {
     }
   }
 
-  /** Returns the clients that have an option: {@code producer}, {@code admin,consumer}. */
+  /**
+   * Returns the client types that define a property, such as {@code producer} or {@code
+   * admin,consumer}.
+   */
   Optional<String> clients(String name) {
     return Optional.ofNullable(clients.get(name));
   }
 
-  /** Returns the releases that have an option, oldest first. */
+  /** Returns the releases that define a property, oldest first. */
   List<KafkaRelease> releases(OptionKind kind, String name) {
     String ranges = releases.get(OptionLine.letter(kind) + name);
     return ranges == null

@@ -1,12 +1,12 @@
 package io.github.kafkak3s.core.kafka;
 
-/** Whose options they are. */
+/** The scope of a Kafka config property. */
 public enum OptionKind {
-  /** Brokers and controllers: what a node's properties file holds. */
+  /** Broker and controller properties, set in a node's properties file. */
   BROKER("Kafka nodes"),
-  /** Topics: what a topic is created with or altered to. */
+  /** Topic properties, set when a topic is created or altered. */
   TOPIC("topics"),
-  /** Consumer, share and streams groups; none before 4.0. */
+  /** Properties of consumer, share and streams groups, available since Kafka 4.0. */
   GROUP("groups");
 
   private final String owners;
@@ -16,8 +16,7 @@ public enum OptionKind {
   }
 
   /**
-   * Returns the owners as a word of a sentence: {@code Kafka nodes}, {@code topics} or
-   * {@code groups}.
+   * Returns the scope's name for messages: {@code Kafka nodes}, {@code topics} or {@code groups}.
    */
   public String owners() {
     return owners;

@@ -4,8 +4,9 @@ import io.github.kafkak3s.core.kafka.KafkaOption.Type;
 import java.util.Optional;
 
 /**
- * One line of the table of options, as {@code src/catalogue} writes it: kind, name, type, default
- * ({@code =text}, {@code -} for none), constraint, broker's name, releases; parted by tabs.
+ * Parses a line of {@code options.tsv}, which {@code src/catalogue} generates. The columns are
+ * kind, name, type, default ({@code =text}, or {@code -} for none), constraint, broker property and
+ * releases.
  */
 final class OptionLine {
   private OptionLine() {}
@@ -23,15 +24,15 @@ final class OptionLine {
     return line.substring(2, line.indexOf('\t', 2));
   }
 
-  /** Returns the releases that have this definition, as {@link #includes} reads them. */
+  /** Returns the line's release ranges, in the format that {@link #includes} accepts. */
   static String releases(String line) {
     return line.substring(line.lastIndexOf('\t') + 1);
   }
 
   /**
-   * Returns whether releases include one.
+   * Returns whether the release ranges include a version.
    *
-   * @param releases nothing for all, else ranges: {@code 3.9.2,4.2.0..4.2.2,4.3.2..}
+   * @param releases ranges such as {@code 3.9.2,4.2.0..4.2.2,4.3.2..}; empty for all releases
    */
   static boolean includes(String releases, String version) {
     for (String range : releases.split(",")) {
@@ -46,7 +47,6 @@ final class OptionLine {
     return false;
   }
 
-  /** Reads a whole line. */
   static KafkaOption parse(String line) {
     String[] fields = line.split("\t", -1);
     String initial = fields[3];

@@ -4,40 +4,35 @@ import io.github.kafkak3s.core.diagnostics.Fix;
 import java.util.Optional;
 
 /**
- * What one Kafka release makes of an option's name.
+ * The result of looking up a property name in a Kafka release.
  *
- * @param status the answer in one word
- * @param option the definition that values are judged by; present exactly when the status is known
- *     or without effect
- * @param message what is wrong, one line; empty where nothing is
- * @param help what to do instead; may be empty
- * @param fix the edit that puts it right; removal, where nothing is lost with the option
+ * @param status the classification
+ * @param option the definition for validating values; present only for KNOWN and WITHOUT_EFFECT
+ * @param message a one-line description of the problem; empty if there is none
+ * @param help how to fix it; may be empty
+ * @param fix an automatic removal, if removing the property loses nothing
  */
 public record OptionStatus(
     Status status, Optional<KafkaOption> option, String message, String help, Optional<Fix> fix) {
-  /** What a release makes of a name. */
+  /** The classification of a property name. */
   public enum Status {
-    /** The release defines it. */
+    /** The release defines the property. */
     KNOWN,
-    /**
-     * No definition names it, but something reads it: a plug-in, a config provider, the authorizer.
-     */
+    /** Kafka does not define the property, but a plugin, config provider or authorizer reads it. */
     OUTSIDE,
-    /**
-     * The release defines it, but it has no effect without ZooKeeper, or Kafka rejects it there.
-     */
+    /** The release defines the property, but ignores or rejects it in KRaft mode. */
     WITHOUT_EFFECT,
-    /** An earlier release knew it; this one ignores it without a word. */
+    /** An earlier release defined the property. This release silently ignores it. */
     REMOVED,
-    /** Another release of the catalogue knows it, a later one among them. */
+    /** Only a later release defines the property. */
     LATER,
-    /** An option of topics, groups, clients or the logging. */
+    /** The property belongs to another scope, such as topics, groups, clients or logging. */
     MISPLACED,
-    /** No release of the catalogue knows it. */
+    /** No known release defines the property. */
     UNKNOWN
   }
 
-  /** Returns whether the option takes effect: Kafka or a plug-in reads it. */
+  /** Returns whether Kafka or a plugin reads the property. */
   public boolean isRead() {
     return status == Status.KNOWN || status == Status.OUTSIDE;
   }

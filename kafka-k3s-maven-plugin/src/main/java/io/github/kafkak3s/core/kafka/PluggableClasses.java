@@ -7,8 +7,8 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * Kafka's own classes that options can name. No definition knows them: a node ends at its start
- * where one cannot be loaded.
+ * The Kafka classes that config properties can refer to. Kafka's definitions do not list them, and
+ * a node exits at startup if a class cannot be loaded.
  */
 public final class PluggableClasses {
   private static final String OAUTH = "org.apache.kafka.common.security.oauthbearer.";
@@ -18,12 +18,12 @@ public final class PluggableClasses {
 
   private PluggableClasses() {}
 
-  /** Returns what is wrong with the classes that an option names; empty where nothing is known. */
+  /** Returns a message if a property refers to a Kafka class that the release does not have. */
   public static Optional<String> problem(String option, String value, KafkaRelease release) {
     boolean isOfClasses = option.endsWith(".class")
         || option.endsWith(".class.name")
         || option.endsWith("metric.reporters");
-    // Which authorizers there are is KK8014's matter.
+    // Authorizer classes are checked by KK8014.
     if (!isOfClasses || option.equals("authorizer.class.name")) {
       return Optional.empty();
     }
@@ -45,7 +45,7 @@ public final class PluggableClasses {
     return Optional.empty();
   }
 
-  /** Returns whether a list of classes has one that is not Kafka's. */
+  /** Returns whether a comma-separated list contains a third-party class. */
   public static boolean hasForeign(String classes) {
     return Arrays.stream(classes.split(","))
         .anyMatch(name -> !name.isBlank() && !isKafkas(name.trim()));
@@ -56,13 +56,13 @@ public final class PluggableClasses {
   }
 
   private static boolean isMissing(String name, List<String> all) {
-    // The validators and retrievers of tokens are many, and differ from release to release.
+    // Skip JWT validators and retrievers, which vary between releases.
     boolean isOfTokens = name.startsWith(OAUTH) && name.contains("Jwt");
     return isKafkas(name) && !isOfTokens && !all.contains(name)
         || simple(name, all).isPresent();
   }
 
-  /** Returns the class of a name without its package. */
+  /** Returns the known class with the given simple name. */
   private static Optional<String> simple(String name, List<String> all) {
     return all.stream().filter(known -> known.endsWith("." + name)).findFirst();
   }

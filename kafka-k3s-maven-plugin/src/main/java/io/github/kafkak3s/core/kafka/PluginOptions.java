@@ -6,22 +6,22 @@ import java.util.Optional;
 import java.util.Set;
 
 /**
- * Options that no definition names and that are read all the same: a node hands its whole file to
- * its plug-ins.
+ * Recognizes properties that Kafka does not define but that are still read, because a node passes
+ * its whole config to its plugins.
  *
- * @param catalogue the release's options
- * @param file the whole properties file around the option, which names the plug-ins
+ * @param catalogue the release's config properties
+ * @param file the node's complete config, which names the plugins
  */
 record PluginOptions(OptionCatalogue catalogue, Map<String, String> file) {
   private static final Set<String> NAMES = Set.of(
       "config.providers", // declared since 4.2, read since 2.0
-      "super.users", // StandardAuthorizer's own
+      "super.users", // read by StandardAuthorizer
       "allow.everyone.if.no.acl.found");
 
   private static final Set<String> PLUG_IN_OPTIONS =
       Set.of("authorizer.class.name", "kafka.metrics.reporters", "metric.reporters");
 
-  /** Returns whether something of Kafka's own reads the option. */
+  /** Returns whether one of Kafka's built-in plugins reads the property. */
   boolean isReadByKafka(String name) {
     return NAMES.contains(name)
         || name.startsWith("config.providers.")
@@ -31,8 +31,8 @@ record PluginOptions(OptionCatalogue catalogue, Map<String, String> file) {
   }
 
   /**
-   * Returns whether it is the line that Bitnami's chart writes beside {@code log.dir}, which
-   * nothing reads.
+   * Returns whether this is the unused {@code logs.dir} that the Bitnami chart writes next to
+   * {@code log.dir}.
    */
   boolean isOfChart(String name) {
     return name.equals("logs.dir") && file.containsKey("log.dir");
@@ -45,7 +45,7 @@ record PluginOptions(OptionCatalogue catalogue, Map<String, String> file) {
         : catalogue.broker(option).flatMap(KafkaOption::defaultValue).orElse("\0");
   }
 
-  /** Returns whether the file names a class that is not Kafka's, whose own options are unknown. */
+  /** Returns whether the config refers to a third-party class, whose properties are unknown. */
   boolean hasPlugIn() {
     return file.keySet().stream()
         .anyMatch(name -> isPlugInOption(name) && PluggableClasses.hasForeign(file.get(name)));

@@ -15,15 +15,15 @@ import java.util.stream.Collectors;
 import javax.security.auth.x500.X500Principal;
 
 /**
- * What Kafka makes of the subject of a certificate: {@code ssl.principal.mapping.rules} (KIP-371),
- * read and applied as {@code SslPrincipalMapper} does.
+ * Maps certificate subjects to principals with {@code ssl.principal.mapping.rules} (KIP-371), like
+ * Kafka's {@code SslPrincipalMapper}.
  */
 public final class PrincipalRules {
   private static final Pattern RULE = Pattern.compile(
       "\\s*(?:(DEFAULT)|RULE:((?:\\\\.|[^\\\\/])*)/((?:\\\\.|[^\\\\/])*)/([LU]?).*?|.*?)"
           + "\\s*(?:,\\s*|$)");
 
-  /** An attribute of a subject in a rule, and the text that it begins with. */
+  /** Matches a subject attribute in a rule and the literal prefix of its value. */
   private static final Pattern ATTRIBUTE = Pattern.compile("\\b([A-Z]{1,12})=([\\w -]*)");
 
   private static final int MAX_ATTRIBUTES = 10;
@@ -54,7 +54,7 @@ public final class PrincipalRules {
 
   private final List<Rule> rules = new ArrayList<>();
 
-  /** Reads the option's value; Kafka's default is {@code DEFAULT}. */
+  /** Parses the property value. Kafka's default is {@code DEFAULT}. */
   public PrincipalRules(String text) {
     Matcher rule = RULE.matcher(text.trim());
     while (rule.find()) {
@@ -66,7 +66,9 @@ public final class PrincipalRules {
     }
   }
 
-  /** Returns the name of a principal, without its type; empty where no rule matches. */
+  /**
+   * Returns the principal name for a subject, without the type prefix; empty if no rule matches.
+   */
   public Optional<String> name(X500Principal subject) {
     return rules.stream()
         .map(rule -> rule.apply(subject.getName()))
@@ -74,12 +76,15 @@ public final class PrincipalRules {
         .findFirst();
   }
 
-  /** Returns a subject that the rules make a name of; empty where none was found. */
+  /** Returns a subject that the rules map to the given name, if one can be found. */
   public Optional<X500Principal> subjectOf(String name) {
     return subject(name, name::equals);
   }
 
-  /** Returns a subject with a name in it that the rules take, whatever they make of it. */
+  /**
+   * Returns a subject that contains the name and matches a rule, even if it maps to a different
+   * name.
+   */
   public Optional<X500Principal> subjectWith(String name) {
     return subjectOf(name).or(() -> subject(name, any -> true));
   }
@@ -94,7 +99,7 @@ public final class PrincipalRules {
     return Optional.empty();
   }
 
-  /** Returns subjects that may do: each is tried. */
+  /** Returns the candidate subjects to try for a name. */
   private Set<String> candidates(String name) {
     Set<String> candidates = new LinkedHashSet<>();
     if (name.indexOf('=') >= 0) {

@@ -13,12 +13,11 @@ import java.util.Properties;
 import java.util.regex.Pattern;
 
 /**
- * A Java properties file as Kafka will see it. Kafka loads a file by {@code java.util.Properties}
- * from its bytes, which are ISO 8859-1 to that class: each byte of a letter outside ASCII becomes a
- * character of its own, as it does here.
+ * A Java properties file as Kafka reads it. Kafka loads it with {@code java.util.Properties} as ISO
+ * 8859-1, so each byte of a non-ASCII letter becomes a separate character.
  *
- * @param entries keys and values in the order of the file, keys that stand twice kept twice; those
- *     up to a broken escape, for which Kafka rejects the whole file
+ * @param entries the entries in file order, including duplicates, up to any malformed escape (for
+ * which Kafka rejects the whole file)
  */
 public record PropertiesText(List<Entry> entries) {
   private static final HexFormat HEX = HexFormat.of().withUpperCase();
@@ -29,15 +28,15 @@ public record PropertiesText(List<Entry> entries) {
   }
 
   /**
-   * One key with its value.
+   * A property with its line number.
    *
-   * @param key the key, escapes resolved
-   * @param value the value, escapes resolved; may be empty
-   * @param line the line that the key stands on, from 1
+   * @param key the unescaped key
+   * @param value the unescaped value; may be empty
+   * @param line the 1-based line of the key
    */
   public record Entry(String key, String value, int line) {}
 
-  /** Takes what {@code Properties} reads, in its order and with the lines. */
+  /** Records the entries that {@code Properties} loads, in order and with line numbers. */
   private static final class Recorder extends Properties {
     private static final long serialVersionUID = 1;
 
@@ -56,21 +55,24 @@ public record PropertiesText(List<Entry> entries) {
     }
   }
 
-  /** Reads a file; its bytes are the text's UTF-8. */
+  /** Parses the text as Kafka would parse its UTF-8 bytes. */
   public static PropertiesText parse(String text) {
     String bytes = new String(text.getBytes(StandardCharsets.UTF_8), StandardCharsets.ISO_8859_1);
     Recorder recorder = new Recorder(linesOfKeys(bytes));
     try {
       recorder.load(new StringReader(bytes));
     } catch (IllegalArgumentException e) {
-      // A broken escape: what stands before it was read.
+      // Malformed escape: keep the entries read so far.
     } catch (IOException e) {
       throw new UncheckedIOException(e);
     }
     return new PropertiesText(recorder.entries);
   }
 
-  /** Returns where entries begin: no blank line, comment or continuation; never nothing. */
+  /**
+   * Returns the lines on which entries start, skipping empty lines, comments and continuations. The
+   * result is never empty.
+   */
   private static List<Integer> linesOfKeys(String text) {
     List<Integer> lines = new ArrayList<>();
     boolean isContinued = false;
@@ -92,10 +94,7 @@ public record PropertiesText(List<Entry> entries) {
     return lines.isEmpty() ? List.of(number) : lines;
   }
 
-  /**
-   * Returns the values by key in the order of the file; of a key that stands twice the last value
-   * wins.
-   */
+  /** Returns the values by key in file order. For duplicate keys, the last value wins. */
   public Map<String, String> toMap() {
     Map<String, String> map = new LinkedHashMap<>();
     entries.forEach(entry -> map.put(entry.key(), entry.value()));
@@ -103,8 +102,8 @@ public record PropertiesText(List<Entry> entries) {
   }
 
   /**
-   * Writes options as a file that reads back as the same options: one {@code key=value} a line, in
-   * ASCII, no line with a blank or tab at its end.
+   * Serializes properties so that they parse back unchanged: one ASCII {@code key=value} per line,
+   * without trailing whitespace.
    */
   public static String write(Map<String, String> options) {
     StringBuilder text = new StringBuilder();

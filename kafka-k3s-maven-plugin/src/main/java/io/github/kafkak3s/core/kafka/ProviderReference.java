@@ -6,18 +6,18 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /**
- * A reference to a config provider inside a value: <code>${provider:path:key}</code> or <code>
- * ${provider:key}</code> (KIP-297), found as Kafka's {@code ConfigTransformer} finds them.
+ * A config provider reference, <code>${provider:path:key}</code> or <code>${provider:key}</code>
+ * (KIP-297), parsed like Kafka's {@code ConfigTransformer}.
  *
- * @param provider the name of the provider
- * @param path where it looks; empty where the reference has none
- * @param key what it looks for
+ * @param provider the provider name
+ * @param path the path; empty if the reference has none
+ * @param key the key to look up
  */
 public record ProviderReference(String provider, String path, String key) {
   private static final Pattern WITH_PATH =
       Pattern.compile("\\$\\{([^}:]*):(?:([^}:]*):)?([^}]*)\\}");
 
-  /** Returns all of a value, in order. */
+  /** Returns all references in a value, in order. */
   public static List<ProviderReference> of(String value) {
     List<ProviderReference> references = new ArrayList<>();
     Matcher matcher = WITH_PATH.matcher(isIn(value) ? value : "");
@@ -30,7 +30,8 @@ public record ProviderReference(String provider, String path, String key) {
   }
 
   /**
-   * Returns whether a value holds a reference: a colon between <code>${</code> and the next brace.
+   * Returns whether a value contains a reference: a colon between <code>${</code> and the next
+   * closing brace.
    */
   public static boolean isIn(String value) {
     int start = value.indexOf("${");

@@ -5,30 +5,32 @@ import io.github.kafkak3s.core.diagnostics.Resources;
 import java.util.List;
 import java.util.Optional;
 
-/** What to do instead of options that went with ZooKeeper or after it. */
+/** Migration advice for ZooKeeper-only and removed properties. */
 final class RetiredOptions {
   private static final String REMOVE = "remove it";
 
-  /** Name, kind and help. */
+  /** The rows of the table: name, kind and help text. */
   private static final List<String[]> ROWS =
       Resources.rows(RetiredOptions.class, "retired-options.tsv");
 
   private RetiredOptions() {}
 
-  /** Returns whether an option was removed before the oldest release of the catalogue. */
+  /** Returns whether a property was removed before the oldest supported release. */
   static boolean isOlderThanCatalogue(String name) {
     return row(name)[1].equals("old");
   }
 
-  /** Returns whether 3.9 still defines an option that means nothing, or is rejected, with KRaft. */
+  /**
+   * Returns whether a property still exists in Kafka 3.9 but is ignored or rejected in KRaft mode.
+   */
   static boolean isForZooKeeper(String name) {
     return row(name)[1].equals("zookeeper");
   }
 
   /**
-   * Returns the status of an option that has retired.
+   * Returns the status of a retired property.
    *
-   * @param option its definition, where the release still has one
+   * @param option the property's definition, if the release still has one
    */
   static OptionStatus status(
       OptionStatus.Status status, Optional<KafkaOption> option, String name, String message) {

@@ -3,14 +3,14 @@ package io.github.kafkak3s.core.kafka;
 import java.util.Locale;
 import java.util.Optional;
 
-/** The security protocol of a listener or a client, by Kafka's name. */
+/** A Kafka security protocol for listeners and clients. */
 public enum SecurityProtocol {
   PLAINTEXT,
   SSL,
   SASL_PLAINTEXT,
   SASL_SSL;
 
-  /** Returns the protocol with a name, in any case as Kafka reads it; empty if there is none. */
+  /** Finds a protocol by name, ignoring case as Kafka does. */
   public static Optional<SecurityProtocol> named(String name) {
     String upper = name.trim().toUpperCase(Locale.ROOT);
     for (SecurityProtocol protocol : values()) {
@@ -36,7 +36,7 @@ public enum SecurityProtocol {
     return this == SASL_PLAINTEXT || this == SASL_SSL;
   }
 
-  /** Returns whether a client needs options to connect: for TLS, SASL or both. */
+  /** Returns whether the protocol uses TLS or SASL, so that clients need extra config. */
   public boolean isSecured() {
     return this != PLAINTEXT;
   }

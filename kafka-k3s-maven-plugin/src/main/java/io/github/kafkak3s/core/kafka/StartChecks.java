@@ -8,15 +8,15 @@ import java.util.function.Function;
 import java.util.function.Predicate;
 
 /**
- * What Kafka rejects at its start although each option alone is right: the checks of
- * {@code KafkaConfig.validateValues}, {@code GroupCoordinatorConfig} and {@code ShareGroupConfig}
- * that are about values. {@code src/catalogue} asks Kafka itself whether they are.
+ * The cross-property value checks that Kafka runs at startup in {@code KafkaConfig.validateValues},
+ * {@code GroupCoordinatorConfig} and {@code ShareGroupConfig}. The tests in {@code src/catalogue}
+ * verify them against Kafka.
  */
 public final class StartChecks {
   private static final long MEBIBYTE = 1024 * 1024;
   private static final List<Order> ORDERS = orders();
 
-  /** What the time of retention is read from: the finest unit that is written. */
+  /** The retention time properties, in order of precedence. */
   private static final List<String> RETENTION =
       List.of("log.retention.ms", "log.retention.minutes", "log.retention.hours");
 
@@ -24,16 +24,16 @@ public final class StartChecks {
       List.of("offsets.topic.compression.codec", "share.coordinator.state.topic.compression.codec");
 
   /**
-   * Two options of which the first must not be larger.
+   * A constraint that one property must not exceed another.
    *
-   * @param isUnboundedBelowOne whether the second one bounds nothing where it is 0 or negative
+   * @param isUnboundedBelowOne whether a value of 0 or less for {@code larger} means unlimited
    */
   private record Order(String smaller, String larger, boolean isUnboundedBelowOne) {}
 
   /**
-   * One rejection.
+   * A failed check.
    *
-   * @param options the options that it is about, one or two
+   * @param options the one or two properties involved
    */
   public record Rejection(List<String> options, String help) {}
 
@@ -47,11 +47,10 @@ public final class StartChecks {
   }
 
   /**
-   * Returns what Kafka rejects.
+   * Returns the checks that the config fails.
    *
-   * @param values the value of an option in the file, else Kafka's default; empty where the release
-   *     does not have it, or where it is not a number
-   * @param written whether an option stands in the file
+   * @param values returns a property's value or default; empty if it is undefined or not a number
+   * @param written tests whether a property is set explicitly
    */
   public static List<Rejection> of(
       Function<String, Optional<Long>> values, Predicate<String> written) {
@@ -63,7 +62,7 @@ public final class StartChecks {
 
   private void order(Order order) {
     if (!written.test(order.smaller()) && !written.test(order.larger())) {
-      return; // Not to parse some 60 options for each node.
+      return; // Avoids parsing about 60 defaults per node.
     }
     long smaller = number(order.smaller(), Long.MIN_VALUE);
     long larger = number(order.larger(), Long.MAX_VALUE);
@@ -92,9 +91,9 @@ public final class StartChecks {
     }
     String connections = "max.connections.per.ip";
     if (number(connections, 1) == 0 && !written.test(connections + ".overrides")) {
-      reject("name those who may connect in max.connections.per.ip.overrides", connections);
+      reject("list the allowed hosts in max.connections.per.ip.overrides", connections);
     }
-    // Each thread of the log cleaner has its part of the buffer.
+    // The log cleaner threads share the buffer equally.
     String buffer = "log.cleaner.dedupe.buffer.size";
     String threads = "log.cleaner.threads";
     if (number(threads, 1) < 1 || number(buffer, Long.MAX_VALUE) / number(threads, 1) <= MEBIBYTE) {
@@ -112,7 +111,10 @@ public final class StartChecks {
     return values.apply(option).orElse(unknown);
   }
 
-  /** Kafka accepts its own defaults: one of the options must be written. */
+  /**
+   * Records a failure if any of the properties is set explicitly. Kafka's defaults are always
+   * valid.
+   */
   private void reject(String help, String... options) {
     if (Arrays.stream(options).anyMatch(written)) {
       rejections.add(new Rejection(List.of(options), help));

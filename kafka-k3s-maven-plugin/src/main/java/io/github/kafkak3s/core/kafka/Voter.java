@@ -12,10 +12,7 @@ import java.util.Optional;
  * @param port its TCP port, 0 to 65535
  */
 public record Voter(int id, String host, int port) {
-  /**
-   * Reads one entry as {@code QuorumConfig.parseVoterConnections} does; empty where Kafka rejects
-   * it.
-   */
+  /** Parses an entry like {@code QuorumConfig.parseVoterConnections}; empty if Kafka rejects it. */
   public static Optional<Voter> parse(String entry) {
     String[] parts = entry.split("@");
     Optional<HostPort> parsed = parts.length == 2 ? HostPort.parse(parts[1]) : Optional.empty();
@@ -32,16 +29,16 @@ public record Voter(int id, String host, int port) {
   }
 
   /**
-   * Reads the whole option in the order of its text; empty where Kafka rejects any entry. An id
-   * that stands twice is kept twice, though Kafka keeps only the last.
+   * Parses a voter list in order; empty if Kafka rejects any entry. Duplicate ids are kept,
+   * although Kafka uses only the last.
    */
   public static Optional<List<Voter>> parseAll(String voters) {
     return CommaList.parse(voters, Voter::parse);
   }
 
   /**
-   * Returns whether Kafka reads a text as {@code host:port}: {@code Utils.HOST_PORT_PATTERN} as the
-   * most lenient release has it (up to 4.1).
+   * Returns whether Kafka accepts the text as {@code host:port}, using the most lenient {@code
+   * Utils.HOST_PORT_PATTERN} (up to 4.1).
    */
   static boolean isAddress(String text) {
     Optional<HostPort> address = HostPort.parse(text);
@@ -61,7 +58,7 @@ public record Voter(int id, String host, int port) {
     return (host.hashCode() * 31 + port) * 31 + id;
   }
 
-  /** Returns the entry as Kafka reads it. */
+  /** Formats the entry in Kafka's syntax. */
   @Override
   public String toString() {
     return id + "@" + (host.contains(":") ? "[" + host + "]" : host) + ":" + port;

@@ -1,5 +1,5 @@
 /**
- * What Kafka is: releases, option catalogues, cluster ids, image contracts, listener and voter
- * syntax. Facts only; what a kafka.yaml means by them is decided in {@code cluster}.
+ * Facts about Kafka: releases, config properties, cluster ids, container images, and listener and
+ * voter syntax. The {@code cluster} package applies them to kafka.yaml.
  */
 package io.github.kafkak3s.core.kafka;

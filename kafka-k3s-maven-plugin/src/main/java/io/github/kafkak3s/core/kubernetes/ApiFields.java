@@ -9,33 +9,31 @@ import java.util.Map;
 import java.util.Optional;
 
 /**
- * The fields of the kinds that a Kafka deployment is made of, as Kubernetes 1.36 declares them in
- * its OpenAPI document, alpha fields among them. Immutable.
+ * The immutable schemas of the kinds used in Kafka deployments, from the Kubernetes 1.36 OpenAPI
+ * document, including alpha fields.
  */
 public final class ApiFields {
   private static final String RESOURCE = "fields.txt";
   private static final ApiFields KNOWN = new ApiFields();
 
-  /** What a field holds. */
+  /** The kind of value that a field holds. */
   public enum Shape {
     TEXT,
-    /** A whole number. */
     INTEGER,
     NUMBER,
-    /** {@code true} or {@code false}. */
     BOOLEAN,
-    /** An amount: {@code 500m}, {@code 1Gi}. */
+    /** A resource quantity such as {@code 500m} or {@code 1Gi}. */
     QUANTITY,
-    /** A whole number, or a text: a port's name, a percentage. */
+    /** An integer or a string, such as a port name or a percentage. */
     PORT,
-    /** A point in time. */
+    /** A timestamp. */
     TIME,
-    /** Base64. */
+    /** Base64-encoded bytes. */
     BYTES,
     ANY,
-    /** A map of fields that have names. */
+    /** An object with declared fields. */
     OBJECT,
-    /** A map of free keys. */
+    /** A map with arbitrary keys. */
     MAP,
     LIST
   }
@@ -43,10 +41,10 @@ public final class ApiFields {
   /**
    * The type of a field.
    *
-   * @param shape what it holds
-   * @param item of what a map or list is; the type itself for all others
-   * @param fields the fields of an object; none for all others
-   * @param name the name of an object's type; empty for all others
+   * @param shape the kind of value
+   * @param item the element type of a map or list; otherwise empty
+   * @param fields the fields of an object; otherwise empty
+   * @param name the type name of an object; otherwise empty
    */
   public record Type(Shape shape, Optional<Type> item, Map<String, Type> fields, String name) {
     private static Type of(Shape shape) {
@@ -57,12 +55,12 @@ public final class ApiFields {
       return new Type(shape, Optional.of(item), Map.of(), "");
     }
 
-    /** Returns the type of what a map holds below a key, or null where the kind has no such. */
+    /** Returns the type of the value under a key, or null if there is no such field. */
     public Type field(String name) {
       return shape == Shape.MAP ? item.orElseThrow() : fields.get(name);
     }
 
-    /** Types of Kubernetes may hold themselves, so that their text must not go down. */
+    /** Does not print nested types, because Kubernetes types can be recursive. */
     @Override
     public String toString() {
       return shape + " of " + fields.size() + " fields";
@@ -107,7 +105,7 @@ public final class ApiFields {
       Type item = type(text.substring(1, text.length() - 1), types);
       return Type.of(first == '{' ? Shape.MAP : Shape.LIST, item);
     }
-    // The types of objects begin with a capital, shapes do not.
+    // Object type names are capitalized; primitive shapes are not.
     if (Character.isLowerCase(first)) {
       return Type.of(Shape.valueOf(text.toUpperCase(Locale.ROOT)));
     }

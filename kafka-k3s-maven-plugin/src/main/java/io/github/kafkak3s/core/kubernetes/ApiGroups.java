@@ -2,11 +2,11 @@ package io.github.kafkak3s.core.kubernetes;
 
 import java.util.Set;
 
-/** Which API groups exist where, by who brings them. */
+/** Classifies API groups by who provides them: Kubernetes, K3s or an add-on. */
 public final class ApiGroups {
   private static final Set<String> OWN = Set.of("", "apps", "autoscaling", "batch", "policy");
 
-  /** Kubernetes' own groups end so; groups of others may, and then stand in {@link #ADDED}. */
+  /** The suffix of built-in groups. Add-on groups with this suffix are listed in {@link #ADDED}. */
   private static final String SUFFIX = ".k8s.io";
 
   private static final Set<String> ADDED = Set.of(
@@ -30,20 +30,19 @@ public final class ApiGroups {
 
   private ApiGroups() {}
 
-  /** Returns whether every Kubernetes serves a group; empty means the core group. */
+  /**
+   * Returns whether every Kubernetes cluster serves the group. The empty string is the core group.
+   */
   public static boolean isBuiltIn(String group) {
     return OWN.contains(group) || group.endsWith(SUFFIX) && !ADDED.contains(group);
   }
 
-  /**
-   * Returns whether K3s brings a group that Kubernetes itself does not (K3s, "Packaged
-   * components").
-   */
+  /** Returns whether K3s installs the group on top of Kubernetes (K3s, "Packaged components"). */
   public static boolean isOfK3s(String group) {
     return OF_K3S.contains(group);
   }
 
-  /** Returns whether the objects of a group that is not Kubernetes' own make no pods. */
+  /** Returns whether an add-on group's objects are known not to create pods. */
   public static boolean makesNoPods(String group) {
     return WITHOUT_PODS.contains(group);
   }

@@ -8,7 +8,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
 
-/** The kinds that Kubernetes itself serves for good, by the version to write. */
+/** The stable built-in Kubernetes kinds and their current API versions. */
 public final class ApiKinds {
   private static final Map<String, String> VERSIONS = new HashMap<>();
 
@@ -20,27 +20,27 @@ public final class ApiKinds {
     }
   }
 
-  /** The groups that people write manifests of Kafka for; all of their kinds are known. */
+  /** The groups common in Kafka manifests, for which all kinds are listed. */
   private static final Set<String> COMMON =
       Set.of("", "apps", "batch", "networking.k8s.io", "policy", "rbac.authorization.k8s.io");
 
   private ApiKinds() {}
 
   /**
-   * An apiVersion and a kind that go together.
+   * A valid combination of apiVersion and kind.
    *
    * @param apiVersion group and version
    */
   public record Served(String apiVersion, String kind) {}
 
   /**
-   * Returns the nearest kind where no Kubernetes release has had a kind in a group; empty where one
-   * has, or where it may be a custom resource or of a later release.
+   * Suggests the intended kind if the group has never had the given kind. Returns empty if the kind
+   * is valid, or may be a custom resource or from a later release.
    *
    * @param group the group without the version
    */
   public static Optional<Served> meant(String group, String kind) {
-    // Groups of others have a dot in their name; the API server takes no other.
+    // The API server requires a dot in the name of a custom resource group.
     boolean isOwn = group.indexOf('.') < 0 || ApiGroups.isBuiltIn(group);
     String version = VERSIONS.get(kind);
     if (version != null) {

@@ -6,27 +6,27 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * When Kubernetes stopped to serve versions of its APIs (Kubernetes page "Deprecated API Migration
- * Guide"), and when it began to heed fields (page "Feature Gates").
+ * Records when Kubernetes removed API versions ("Deprecated API Migration Guide") and when it
+ * enabled fields ("Feature Gates").
  */
 public final class ApiVersions {
-  /** The oldest release that is still supported by anybody, taken where none is said. */
+  /** The oldest minor release that any vendor still supports, used if no target is given. */
   public static final int OLDEST_MINOR = 31;
 
   /**
-   * A version of an API that is gone.
+   * A removed API version.
    *
-   * @param minor the first release of Kubernetes 1 without it
-   * @param successor what to write instead
+   * @param minor the first Kubernetes minor release without it
+   * @param successor the replacement
    */
   public record Removed(int minor, String successor) {}
 
   /**
    * A field that older releases ignore.
    *
-   * @param field the path to it, by dots
-   * @param minor the release of Kubernetes 1 from which on all heed it unasked
-   * @param before an earlier one of which some patch releases heed it; 0 where there is none
+   * @param field the dotted path of the field
+   * @param minor the first Kubernetes minor release that enables it by default
+   * @param before an earlier minor release in which some patch releases enable it; 0 if none
    */
   public record Added(String kind, String field, int minor, int before) {
     private Added(String kind, String field, int minor) {
@@ -34,14 +34,14 @@ public final class ApiVersions {
     }
   }
 
-  /** How many pods of a StatefulSet a rolling update may take away at once. */
+  /** The field that lets a rolling update restart several StatefulSet pods at once. */
   private static final String MAX_UNAVAILABLE = "spec.updateStrategy.rollingUpdate.maxUnavailable";
 
   private static final List<String[]> REMOVED =
       Resources.rows(ApiVersions.class, "removed-apis.tsv");
 
   private static final List<Added> ADDED = List.of(
-      // On in 1.35.0 to 1.35.3, and taken back (gate MaxUnavailableStatefulSet).
+      // Enabled in 1.35.0 to 1.35.3, then reverted (feature gate MaxUnavailableStatefulSet).
       new Added("StatefulSet", MAX_UNAVAILABLE, 37, 35),
       new Added("StatefulSet", "spec.template.spec.resources", 34),
       new Added("StatefulSet", "spec.template.spec.hostUsers", 33),
@@ -52,7 +52,9 @@ public final class ApiVersions {
 
   private ApiVersions() {}
 
-  /** Returns what became of a version of an API, if a release no longer serves it. */
+  /**
+   * Returns the removal details if the given Kubernetes release no longer serves the API version.
+   */
   public static Optional<Removed> removed(String apiVersion, String kind, int minor) {
     for (String[] row : REMOVED) {
       if (row[0].equals(apiVersion)
@@ -64,7 +66,7 @@ public final class ApiVersions {
     return Optional.empty();
   }
 
-  /** Returns the fields of a kind that a release does not heed. */
+  /** Returns the fields of a kind that the given release ignores. */
   public static List<Added> ignored(String kind, int minor) {
     return ADDED.stream()
         .filter(each -> each.kind().equals(kind) && each.minor() > minor && each.before() != minor)
@@ -77,7 +79,10 @@ public final class ApiVersions {
         .noneMatch(each -> each.field().equals(MAX_UNAVAILABLE));
   }
 
-  /** Returns the minor number of a version such as {@code 1.35}; empty where it is none. */
+  /**
+   * Returns the minor number of a version such as {@code 1.35}, or empty if the version is
+   * malformed.
+   */
   public static Optional<Integer> minor(String version) {
     int minor = version.startsWith("1.") ? Digits.number(version.substring(2), 3) : -1;
     return minor < 0 ? Optional.empty() : Optional.of(minor);

@@ -2,14 +2,11 @@ package io.github.kafkak3s.core.kubernetes;
 
 import java.util.Optional;
 
-/**
- * Base64 as the API server reads it: Go's standard encoding, padded, line ends ignored
- * (encoding/base64).
- */
+/** Validates base64 like the API server: Go's padded standard encoding, ignoring line breaks. */
 public final class Base64Text {
   private Base64Text() {}
 
-  /** Returns the error of a text for a message; empty if it is base64. */
+  /** Returns an error message, or empty if the text is valid base64. */
   public static Optional<String> fault(String text) {
     int length = 0;
     int padding = 0;

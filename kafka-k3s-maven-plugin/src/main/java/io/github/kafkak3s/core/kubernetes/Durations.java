@@ -5,7 +5,10 @@ import java.util.OptionalLong;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
-/** Durations as Go writes them ({@code time.Duration}), which is how the API server stores them. */
+/**
+ * Parses and formats durations like Go's {@code time.Duration}, the form that the API server
+ * stores.
+ */
 public final class Durations {
   private static final Pattern PARTS =
       Pattern.compile("(?:([0-9]{1,9})h)?(?:([0-9]{1,9})m)?(?:([0-9]{1,9})s)?");
@@ -13,8 +16,8 @@ public final class Durations {
   private Durations() {}
 
   /**
-   * Returns the stored form of a duration of whole hours, minutes and seconds, {@code 1h0m0s} for
-   * {@code 60m}; empty where the text is none.
+   * Returns the stored form of a duration, such as {@code 1h0m0s} for {@code 60m}. Returns empty
+   * unless the text consists of whole hours, minutes and seconds.
    */
   public static Optional<String> canonical(String text) {
     OptionalLong whole = seconds(text);

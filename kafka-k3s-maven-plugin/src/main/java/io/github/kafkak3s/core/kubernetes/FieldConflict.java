@@ -11,11 +11,11 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /**
- * Fields that the API server rejects together: a row {@code reject} of {@code values.txt}, whose
- * head says how it is written.
+ * A combination of fields that the API server rejects, defined by a {@code reject} row in {@code
+ * values.txt}. The header of that file describes the format.
  *
- * @param place the path of the value that is reported
- * @param isKey whether its key is reported instead
+ * @param place the path of the value to report
+ * @param isKey whether to report the key instead of the value
  */
 public record FieldConflict(
     List<Condition> conditions, String place, boolean isKey, String message) {
@@ -24,7 +24,10 @@ public record FieldConflict(
 
   /** One test of the value at a path. */
   record Condition(String test, String path, String operand) {
-    /** A variable that Flux or envsubst replaces may become any text. */
+    /**
+     * Evaluates the condition. A Flux or envsubst variable could have any value, so it never counts
+     * as different.
+     */
     boolean holds(YamlNode value, Set<String> earlier) {
       String text = value == null ? "" : value.textAt();
       return switch (test) {
@@ -59,9 +62,9 @@ public record FieldConflict(
   }
 
   /**
-   * Reports where the fields of a map conflict.
+   * Reports this conflict if it occurs in the map.
    *
-   * @param own where the map begins for a reader
+   * @param own the location to report for the map itself
    */
   public void check(YamlMap map, Place own, BiConsumer<Place, String> faults) {
     int each = place.indexOf("/*");
@@ -84,7 +87,7 @@ public record FieldConflict(
     return path.equals(".") ? new String[0] : path.replace("*", index).split("/");
   }
 
-  /** Returns the place of the last key of a path that is written. */
+  /** Returns the location of the deepest key of the path that is present. */
   private static Place keyPlace(YamlMap map, Place own, String[] path) {
     return path.length > 0 && map.at(path[0]) != null ? map.keyPlaceOf(path) : own;
   }

@@ -7,7 +7,7 @@ import java.util.function.Function;
 import java.util.function.Predicate;
 import java.util.regex.Pattern;
 
-/** The syntax of a text in a manifest. */
+/** The string formats that the API server validates in manifests. */
 public enum FieldSyntax {
   /** A DNS label. */
   LABEL("not a valid name", Names::dnsLabel),
@@ -21,25 +21,25 @@ public enum FieldSyntax {
   VALUE("not a label value", Names::labelValue),
   /** A map of labels: keys and values. */
   LABELS("not a label value", Names::labelValue),
-  /** A map whose keys are those of labels. */
+  /** A map whose keys must be valid label keys. */
   KEYS("", text -> Optional.empty()),
-  /** Minute, hour, day, month and weekday. */
+  /** A cron schedule. */
   SCHEDULE(
       "not a schedule", Schedules::isSchedule, "expected: minute, hour, day, month and weekday"),
-  /** A range of addresses. */
+  /** An IP address range in CIDR notation. */
   CIDR(
       "not a range of addresses",
       FieldSyntax::isRange,
       "expected an address and a length, 10.0.0.0/8"),
-  /** An address, or None. */
+  /** An IP address, or {@code None}. */
   ADDRESS("not an address", FieldSyntax::isAddress, "expected an IP address or None"),
   /** A time zone. */
   ZONE("not a time zone", FieldSyntax::isZone, "expected a name such as Europe/Berlin"),
-  /** A host name, whose first part may be an asterisk. */
+  /** A host name, optionally with a leading wildcard label. */
   HOST(
       "not a host name",
       text -> Names.dnsSubdomain(text.startsWith("*.") ? text.substring(2) : text)),
-  /** A path from the root. */
+  /** An absolute path. */
   PATH("not a path", text -> text.startsWith("/"), "it does not start with a slash");
 
   private static final String BYTE = "(?:25[0-5]|2[0-4][0-9]|1?[0-9]?[0-9])";
@@ -69,12 +69,12 @@ public enum FieldSyntax {
     return Optional.empty();
   }
 
-  /** Returns whether it is that of a map, whose keys have the syntax of label keys. */
+  /** Returns whether this syntax applies to a map whose keys must be valid label keys. */
   public boolean isOfMap() {
     return this == LABELS || this == KEYS;
   }
 
-  /** Returns what is wrong with a text, in words that follow it in a message. */
+  /** Returns why the text is invalid, phrased to follow it in a message; empty if it is valid. */
   public Optional<String> fault(String text) {
     return check.apply(text).map(fault -> what + ": " + fault);
   }

@@ -13,22 +13,22 @@ import java.util.Optional;
 import java.util.regex.Pattern;
 
 /**
- * What the API server demands of fields beyond their type: that they are there, one of a few words,
- * a number between bounds, or a text with a syntax. Immutable.
+ * The API server's validation rules beyond field types: required fields, enumerations, numeric
+ * ranges and string formats. Immutable.
  */
 public final class FieldValues {
   private static final String RESOURCE = "values.txt";
   private static final Pattern NUMBER = Pattern.compile("-?[0-9]{1,18}");
 
   /**
-   * What is demanded of one field.
+   * The constraints on one field.
    *
-   * @param field its name
-   * @param isRequired whether a value must be there
-   * @param choices the allowed words, or beginnings with an asterisk; empty where any is
-   * @param min the smallest number
-   * @param max the greatest number
-   * @param syntax the syntax of a text, of each item of a list, or of a map's labels
+   * @param field the field name
+   * @param isRequired whether the field is required
+   * @param choices the allowed values, or prefixes ending in an asterisk; empty to allow any
+   * @param min the minimum value
+   * @param max the maximum value
+   * @param syntax the format of a string, of each list item, or of a map's labels
    */
   public record Demand(
       String field,
@@ -37,7 +37,9 @@ public final class FieldValues {
       long min,
       long max,
       Optional<FieldSyntax> syntax) {
-    /** Returns what is wrong with a value, except for its syntax. */
+    /**
+     * Returns why a value is not an allowed choice or is out of range. Syntax is not checked here.
+     */
     public Optional<String> fault(String value) {
       if (!choices.isEmpty() && choices.stream().noneMatch(each -> isChoice(value, each))) {
         return Optional.of("is not one of " + String.join(", ", choices).replace('*', '…'));
@@ -45,7 +47,7 @@ public final class FieldValues {
       if (min == Long.MIN_VALUE || !NUMBER.matcher(value).matches()) {
         return Optional.empty();
       }
-      // Of YAML 1.1, as modes of files are written: 0755.
+      // YAML 1.1 octal, as used for file modes such as 0755.
       int radix = value.matches("0[0-7]+") ? 8 : 10;
       long number = Long.parseLong(value, radix);
       if (min <= number && number <= max) {
@@ -65,18 +67,18 @@ public final class FieldValues {
   }
 
   /**
-   * What is demanded of the fields of one type.
+   * The constraints on the fields of one type.
    *
-   * @param fields the demands by field
-   * @param one fields of which there must be exactly one
-   * @param some fields of which there must be one or more
-   * @param conflicts fields that are rejected together
+   * @param fields the per-field constraints
+   * @param one fields of which exactly one must be set
+   * @param some fields of which at least one must be set
+   * @param conflicts field combinations that are rejected
    */
   public record Demands(
       List<Demand> fields, List<String> one, List<String> some, List<FieldConflict> conflicts) {
     private static final Demands NONE = new Demands(List.of(), List.of(), List.of(), List.of());
 
-    /** Returns whether there must be a field. */
+    /** Returns whether at least one field must be set. */
     public boolean needSome() {
       return !one.isEmpty() || !some.isEmpty() || fields.stream().anyMatch(Demand::isRequired);
     }
@@ -86,12 +88,12 @@ public final class FieldValues {
 
   private FieldValues() {}
 
-  /** Returns what is demanded of the fields of a type, which is named as in {@link ApiFields}. */
+  /** Returns the constraints for an {@link ApiFields} type. */
   public static Demands of(ApiFields.Type type) {
     return TYPES.getOrDefault(type.name(), Demands.NONE);
   }
 
-  /** Returns whether a value is missing or empty, which is the same for the API server. */
+  /** Returns whether a value is missing or empty, which the API server treats alike. */
   public static boolean isAbsent(YamlNode node) {
     return node == null
         || node instanceof YamlScalar && node.textAt().isEmpty()

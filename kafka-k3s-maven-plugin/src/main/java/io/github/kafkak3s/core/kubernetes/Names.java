@@ -4,9 +4,9 @@ import io.github.kafkak3s.core.diagnostics.Digits;
 import java.util.Optional;
 
 /**
- * The syntax of names, labels and ports (Kubernetes pages "Object Names and IDs" and "Labels and
- * Selectors"; k8s.io/apimachinery {@code util/validation}). Each check returns what is wrong, in
- * words for a message, or nothing.
+ * Validates Kubernetes names, labels and port names (see "Object Names and IDs", "Labels and
+ * Selectors" and k8s.io/apimachinery {@code util/validation}). Each check returns an error message,
+ * or empty if the text is valid.
  */
 public final class Names {
   private static final int MAX_LABEL_LENGTH = 63;
@@ -15,7 +15,7 @@ public final class Names {
 
   private Names() {}
 
-  /** Checks a DNS label: lower case, digits and hyphens, at most 63. */
+  /** Checks a DNS label: lower-case letters, digits and hyphens, at most 63 characters. */
   public static Optional<String> dnsLabel(String text) {
     if (text.length() > MAX_LABEL_LENGTH) {
       return Optional.of("longer than 63 characters");
@@ -25,7 +25,7 @@ public final class Names {
         : Optional.of("not made of lower-case letters, digits and inner hyphens");
   }
 
-  /** Checks the name of most objects: DNS labels joined by dots, at most 253. */
+  /** Checks a DNS subdomain, the format of most object names: at most 253 characters. */
   public static Optional<String> dnsSubdomain(String text) {
     if (text.length() > MAX_SUBDOMAIN_LENGTH) {
       return Optional.of("longer than 253 characters");
@@ -38,7 +38,7 @@ public final class Names {
     return Optional.empty();
   }
 
-  /** Checks the value of a label: at most 63 of letters, digits and inner {@code - _ .}. */
+  /** Checks a label value: at most 63 letters, digits and inner {@code - _ .} characters. */
   public static Optional<String> labelValue(String text) {
     if (text.isEmpty()) {
       return Optional.empty();
@@ -51,7 +51,7 @@ public final class Names {
         : Optional.of("not made of letters, digits and inner - _ .");
   }
 
-  /** Checks the key of a label or annotation: a name, with a DNS prefix and a slash before it. */
+  /** Checks a label or annotation key: a name with an optional DNS prefix and slash. */
   public static Optional<String> key(String text) {
     int slash = text.indexOf('/');
     String name = text.substring(slash + 1);
@@ -61,7 +61,7 @@ public final class Names {
     return name.isEmpty() ? Optional.of("empty") : labelValue(name);
   }
 
-  /** Checks the name of a container port: at most 15, with at least one letter (RFC 6335). */
+  /** Checks a container port name: at most 15 characters, with at least one letter (RFC 6335). */
   public static Optional<String> portName(String text) {
     if (text.length() > MAX_PORT_LENGTH) {
       return Optional.of("longer than 15 characters");

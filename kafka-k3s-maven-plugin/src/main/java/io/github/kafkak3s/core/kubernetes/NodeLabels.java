@@ -4,9 +4,7 @@ import io.github.kafkak3s.core.diagnostics.NearestName;
 import java.util.List;
 import java.util.Optional;
 
-/**
- * The labels that every host has (Kubernetes page "Well-Known Labels"), and how they are missed.
- */
+/** Detects typos in the standard topology labels of Kubernetes nodes ("Well-Known Labels"). */
 public final class NodeLabels {
   private static final List<String> TOPOLOGY = List.of(
       "kubernetes.io/hostname", "topology.kubernetes.io/zone", "topology.kubernetes.io/region");
@@ -14,8 +12,8 @@ public final class NodeLabels {
   private NodeLabels() {}
 
   /**
-   * Returns the topology label that a key misses by one letter: one too many, one too few, another
-   * one, or two that have changed places. Any other key may be a custom label.
+   * Returns the topology label that differs from the key by one edit. Any other key may be a custom
+   * label.
    */
   public static Optional<String> missed(String key) {
     for (String label : TOPOLOGY) {

@@ -7,20 +7,20 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * A Kubernetes resource quantity (k8s.io/apimachinery {@code resource.Quantity}), of cpu in cores
- * or of memory and disk in bytes.
+ * A Kubernetes resource quantity (k8s.io/apimachinery {@code resource.Quantity}): CPU in cores, or
+ * memory and storage in bytes.
  *
  * @param amount the exact amount
- * @param form how it is written: with a binary suffix, a decimal one, or an exponent
+ * @param form the notation: binary suffix, decimal suffix or exponent
  */
 public record Quantity(BigDecimal amount, Form form) implements Comparable<Quantity> {
-  /** How a quantity is written; the canonical form keeps it. */
+  /** The notation of a quantity, which the canonical form preserves. */
   public enum Form {
-    /** {@code Ki}, {@code Mi}, {@code Gi} … */
+    /** Binary suffixes such as {@code Ki}, {@code Mi} and {@code Gi}. */
     BINARY,
-    /** {@code m}, none, {@code k}, {@code M}, {@code G} … */
+    /** No suffix, or decimal suffixes such as {@code m}, {@code k} and {@code M}. */
     DECIMAL,
-    /** {@code 1e3}. */
+    /** Exponent notation such as {@code 1e3}. */
     EXPONENT
   }
 
@@ -31,8 +31,8 @@ public record Quantity(BigDecimal amount, Form form) implements Comparable<Quant
   private static final BigDecimal KIBI = BigDecimal.valueOf(1024);
 
   /**
-   * Reads a quantity that is not negative, {@code [+]digits[.digits][suffix]}; empty where
-   * Kubernetes would reject the text. Read by hand, since every bundle has many of them.
+   * Parses a non-negative quantity, {@code [+]digits[.digits][suffix]}; empty if Kubernetes would
+   * reject it. The parser is hand-written for speed.
    */
   public static Optional<Quantity> parse(String text) {
     if (text.length() > MAX_LENGTH) {
@@ -75,14 +75,14 @@ public record Quantity(BigDecimal amount, Form form) implements Comparable<Quant
     return end;
   }
 
-  /** Reads a quantity that is known to be right. */
+  /** Parses a quantity that is known to be valid. */
   public static Quantity of(String text) {
     return parse(text).orElseThrow(() -> new IllegalArgumentException(text));
   }
 
   /**
-   * Returns the one text that Kubernetes itself would write: no fraction and the largest suffix.
-   * Anything else shows as a difference for ever in tools that compare texts (Argo CD FAQ).
+   * Returns the form that Kubernetes stores: no fraction and the largest possible suffix. Any other
+   * form shows as permanent drift in tools such as Argo CD (see its FAQ).
    */
   public String canonical() {
     if (form == Form.BINARY && isWhole(amount) && amount.compareTo(KIBI) >= 0) {
@@ -95,7 +95,7 @@ public record Quantity(BigDecimal amount, Form form) implements Comparable<Quant
       }
       return mantissa + (power == 0 ? "" : BINARY.get(power - 1));
     }
-    // Kubernetes rounds up to the finest unit that it keeps.
+    // Kubernetes rounds up to nano units.
     BigInteger mantissa =
         amount.scaleByPowerOfTen(9).setScale(0, RoundingMode.CEILING).toBigIntegerExact();
     int step = 0;

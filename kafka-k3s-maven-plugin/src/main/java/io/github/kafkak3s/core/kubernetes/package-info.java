@@ -1,4 +1,5 @@
 /**
- * What Kubernetes is, apart from its objects: the syntax and meaning of its own values. Facts only.
+ * Facts about Kubernetes: API kinds and versions, field validation, and the syntax of names and
+ * quantities.
  */
 package io.github.kafkak3s.core.kubernetes;

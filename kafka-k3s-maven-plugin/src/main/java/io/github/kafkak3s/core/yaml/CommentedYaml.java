@@ -8,17 +8,17 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
- * Writes YAML as people do: what is short stands on one line, and comments above what they are
- * about. For files that are read by a schema, which decides the type of each value.
+ * Writes YAML in a hand-written style, with short values inline and comments above their entries.
+ * Intended for files whose schema determines each value's type.
  */
 public final class CommentedYaml {
   private static final int WIDTH = 100;
   private static final int INDENT = 2;
 
-  /** A map of maps of scalars is the most that is read at a glance. */
+  /** The deepest map nesting that is still readable on one line. */
   private static final int MAX_LEVELS = 2;
 
-  /** A version number such as 4.3.1, which no reader takes for a number. */
+  /** Matches a version such as 4.3.1, which no parser mistakes for a number. */
   private static final Pattern VERSION = Pattern.compile("[0-9]+(\\.[0-9]+){2,}");
 
   private final Map<List<String>, List<String>> comments;
@@ -29,12 +29,11 @@ public final class CommentedYaml {
   }
 
   /**
-   * Returns a document.
+   * Serializes a document.
    *
-   * @param tree maps in their order, lists, texts, whole numbers and booleans
-   * @param comments texts by the path of keys to what they are about. One about something that is
-   *     not there stands at the end of the nearest map that is; those of the whole document stand
-   *     at its top
+   * @param tree ordered maps, lists, strings, integers and booleans
+   * @param comments comments by key path. A comment for a missing key goes at the end of the
+   * nearest existing map, and a comment for the empty path goes at the top
    */
   public static String write(Map<String, ?> tree, Map<List<String>, List<String>> comments) {
     CommentedYaml writer = new CommentedYaml(comments);
@@ -96,7 +95,7 @@ public final class CommentedYaml {
     return Stream.concat(path.stream(), Stream.of(key)).toList();
   }
 
-  /** Returns a value on one line. */
+  /** Serializes a value in flow style on one line. */
   public static String inline(Object value) {
     if (value instanceof Map<?, ?> map) {
       StringJoiner text = new StringJoiner(", ", "{", "}");
@@ -109,7 +108,7 @@ public final class CommentedYaml {
     return value instanceof String string ? scalar(string) : String.valueOf(value);
   }
 
-  /** Signs that end a text inside of brackets stand in quotes everywhere. */
+  /** Formats a scalar, always quoting it if it contains flow indicators. */
   private static String scalar(String text) {
     if (VERSION.matcher(text).matches()) {
       return text;
@@ -118,7 +117,7 @@ public final class CommentedYaml {
     return isSafe ? YamlText.onOneLine(text) : YamlText.quoted(text);
   }
 
-  /** Writes comments, broken between words; one that is a word long or an instruction is whole. */
+  /** Writes comments, wrapping at spaces. Long words are never split. */
   private void comment(List<String> texts, int indent) {
     for (String text : texts) {
       StringBuilder line = new StringBuilder();

@@ -8,24 +8,23 @@ import java.util.Map;
 import java.util.Objects;
 
 /**
- * JSON patches (RFC 6902) on nodes. What an operation does not touch keeps its places. What copies
- * may build is bounded as files are: a few copies of a document into itself would otherwise fill
- * the memory.
+ * Applies JSON Patch operations (RFC 6902) to YAML nodes. Untouched nodes keep their source
+ * locations. The result has the same size limits as a file, so repeated self-copies cannot exhaust
+ * memory.
  */
 public final class JsonPatch {
   private static final String END = "-";
 
-  /** An operation does not apply; the message says why. */
+  /** Thrown if an operation cannot be applied. */
   public static final class Failure extends Exception {
     private static final long serialVersionUID = 1L;
 
-    /** Makes a failure with its reason. */
     public Failure(String message) {
       super(message, null, false, false);
     }
   }
 
-  /** Changes the map or list that holds a value. */
+  /** An edit of the map or list that contains the target value. */
   private interface Edit {
     YamlNode of(YamlNode parent) throws Failure;
   }
@@ -33,10 +32,10 @@ public final class JsonPatch {
   private JsonPatch() {}
 
   /**
-   * Returns what an operation makes of a document; null where it removes all of it.
+   * Returns the patched document, or null if the operation removes the whole document.
    *
-   * @param operation the operation as the RFC writes it, {@code {op: remove, path: /spec/replicas}}
-   * @throws Failure where the operation does not apply
+   * @param operation the operation, such as {@code {op: remove, path: /spec/replicas}}
+   * @throws Failure if the operation cannot be applied
    */
   public static YamlNode apply(YamlNode document, YamlNode operation) throws Failure {
     JsonPointer path = pointer(operation, "path");
@@ -117,7 +116,7 @@ public final class JsonPatch {
         });
   }
 
-  /** Returns a document in which a map or list is what an edit makes of it. */
+  /** Returns a copy of the document with the edit applied to the parent of {@code path}. */
   private static YamlNode change(YamlNode document, JsonPointer path, Edit edit) throws Failure {
     JsonPointer parent = path.parent();
     YamlNode changed = edit.of(find(document, parent));
@@ -131,7 +130,7 @@ public final class JsonPatch {
     return changed;
   }
 
-  /** Returns a map or list with another value for one that is there. */
+  /** Returns a copy of a map or list with an existing value replaced. */
   private static YamlNode set(YamlNode parent, JsonPointer path, YamlScalar key, YamlNode value)
       throws Failure {
     if (parent instanceof YamlList list) {
@@ -162,7 +161,7 @@ public final class JsonPatch {
   }
 
   /**
-   * Returns the last token as an index below a bound: a number without leading zeros (RFC 6901 §4).
+   * Parses the last token as a list index below {@code bound}, without leading zeros (RFC 6901 §4).
    */
   private static int index(JsonPointer path, int bound) throws Failure {
     String token = path.last();
@@ -175,7 +174,7 @@ public final class JsonPatch {
     }
     int index = Integer.parseInt(token);
     if (index >= bound) {
-      throw new Failure("there is no " + path + "; the list ends before");
+      throw new Failure("there is no " + path + "; the list is shorter");
     }
     return index;
   }
@@ -188,9 +187,9 @@ public final class JsonPatch {
   }
 
   /**
-   * Returns how many values a document has.
+   * Returns the number of values in a document.
    *
-   * @throws Failure where it is larger or deeper than a file may be
+   * @throws Failure if the document exceeds the size or depth limit for files
    */
   public static int size(YamlNode document) throws Failure {
     return count(document, 0, 0);
@@ -228,7 +227,7 @@ public final class JsonPatch {
     }
   }
 
-  /** Compares as RFC 6902 §4.6 says: numbers by value, maps without order. */
+  /** Compares per RFC 6902 §4.6: numbers by value, and maps regardless of order. */
   private static boolean isSame(Object a, Object b) {
     if (a instanceof Number x && b instanceof Number y) {
       return new BigDecimal(x.toString()).compareTo(new BigDecimal(y.toString())) == 0;

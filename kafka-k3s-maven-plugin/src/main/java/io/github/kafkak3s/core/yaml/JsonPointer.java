@@ -10,7 +10,7 @@ import java.util.Optional;
  * @param tokens the unescaped reference tokens; none for the whole document
  */
 public record JsonPointer(List<String> tokens) {
-  /** Reads a pointer; empty if the text is none. */
+  /** Parses a pointer; empty if the text is not a valid pointer. */
   public static Optional<JsonPointer> parse(String text) {
     boolean isPointer = text.isEmpty()
         || text.charAt(0) == '/' && !text.replace("~0", "").replace("~1", "").contains("~");
@@ -30,7 +30,7 @@ public record JsonPointer(List<String> tokens) {
     return List.copyOf(tokens);
   }
 
-  /** Returns a token as it is written in a pointer. */
+  /** Escapes a token for use in a pointer. */
   public static String escape(String token) {
     boolean isPlain = token.indexOf('~') < 0 && token.indexOf('/') < 0;
     return isPlain ? token : token.replace("~", "~0").replace("/", "~1");
@@ -51,17 +51,17 @@ public record JsonPointer(List<String> tokens) {
     return tokens.get(tokens.size() - 1);
   }
 
-  /** Returns the pointer of the first so many tokens. */
+  /** Returns the pointer made of the first {@code count} tokens. */
   public JsonPointer first(int count) {
     return new JsonPointer(tokens.subList(0, count));
   }
 
-  /** Returns whether another pointer points into the value of this one. */
+  /** Returns whether this pointer is a proper ancestor of the other. */
   public boolean isAbove(JsonPointer other) {
     return other.tokens.size() > tokens.size() && other.first(tokens.size()).equals(this);
   }
 
-  /** Returns the pointer as text, or words for the whole document. */
+  /** Returns the pointer as text, or "the document" for the root. */
   @Override
   public String toString() {
     StringBuilder text = new StringBuilder();

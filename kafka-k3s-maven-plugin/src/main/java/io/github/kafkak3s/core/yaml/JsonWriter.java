@@ -8,14 +8,11 @@ import java.util.Map;
 import java.util.SortedMap;
 import java.util.TreeMap;
 
-/**
- * Writes trees as JSON; maps without an order of their own are sorted, so that the text is always
- * the same.
- */
+/** Serializes trees as JSON. Unordered maps are sorted by key to keep the output deterministic. */
 public final class JsonWriter {
   private JsonWriter() {}
 
-  /** Returns a tree as a document with a line break at its end. */
+  /** Serializes a tree, with a trailing newline. */
   public static String write(Object tree) {
     StringBuilder out = new StringBuilder();
     append(out, tree, "\n");
@@ -23,9 +20,9 @@ public final class JsonWriter {
   }
 
   /**
-   * Appends a tree of maps, lists, text, numbers, booleans and null.
+   * Appends a tree of maps, lists, strings, numbers, booleans and null.
    *
-   * @param line a line break and the blanks that its last line begins with
+   * @param line a newline followed by the current indentation
    */
   private static void append(StringBuilder out, Object tree, String line) {
     if (tree instanceof Map<?, ?> map) {
@@ -84,7 +81,7 @@ public final class JsonWriter {
   private static void appendText(StringBuilder out, String text) {
     out.append('"');
     int length = text.length();
-    // What needs no escape is taken over as a whole.
+    // Copy runs of characters that need no escaping in bulk.
     int from = 0;
     for (int i = 0; i < length; i++) {
       char c = text.charAt(i);

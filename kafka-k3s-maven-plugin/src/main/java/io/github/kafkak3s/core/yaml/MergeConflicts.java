@@ -5,9 +5,8 @@ import java.util.List;
 import java.util.OptionalInt;
 
 /**
- * What {@code git merge} leaves in a text where both sides have changed the same lines: ours after
- * {@code <<<<<<<}, what both come from after {@code |||||||} where it is asked for, theirs after
- * {@code =======}, up to {@code >>>>>>>}.
+ * Parses Git merge conflict markers: ours after {@code <<<<<<<}, the optional base after {@code
+ * |||||||}, and theirs from {@code =======} to {@code >>>>>>>}.
  */
 public final class MergeConflicts {
   private static final String START = "<<<<<<< ";
@@ -24,7 +23,7 @@ public final class MergeConflicts {
 
   private MergeConflicts() {}
 
-  /** Returns the line that the first conflict starts on, from 1; empty where there is none. */
+  /** Returns the 1-based line of the first conflict, or empty if there is none. */
   public static OptionalInt firstLine(String text) {
     if (text.contains(START)) {
       List<String> lines = text.lines().toList();
@@ -38,8 +37,8 @@ public final class MergeConflicts {
   }
 
   /**
-   * Returns the text as each side has it, ours first; the text itself where there is no conflict,
-   * or one without an end. Lines of the other side are blank, so that every place stays what it is.
+   * Returns our and their version of the text, or just the text if it has no complete conflict. The
+   * other side's lines are left empty to preserve line numbers.
    */
   public static List<String> sides(String text) {
     if (firstLine(text).isEmpty()) {
@@ -60,7 +59,9 @@ public final class MergeConflicts {
         : List.of(text);
   }
 
-  /** Returns a blank line; after a line of a script that ends with a backslash, it does too. */
+  /**
+   * Returns an empty filler line, or a lone backslash if the previous line is a shell continuation.
+   */
   private static String blankAfter(List<String> lines) {
     String last = lines.isEmpty() ? "" : lines.get(lines.size() - 1);
     return last.endsWith("\\") ? last.replaceFirst("\\S.*", "\\\\") : "";

@@ -3,7 +3,7 @@ package io.github.kafkak3s.core.yaml;
 import java.util.LinkedHashMap;
 import java.util.Map;
 
-/** JSON Merge Patch (RFC 7396) on nodes; every value keeps the place where it is written. */
+/** Applies a JSON Merge Patch (RFC 7396) to YAML nodes. Each value keeps its source location. */
 public final class MergePatch {
   private MergePatch() {}
 

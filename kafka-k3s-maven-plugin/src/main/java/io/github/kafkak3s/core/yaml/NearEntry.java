@@ -11,8 +11,8 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /**
- * What was meant as an entry of a map, and is text to YAML: {@code replicas:3}, {@code replicas =
- * 3}, and {@code spec} without its colon.
+ * Detects malformed map entries that YAML parses as strings, such as {@code replicas:3}, {@code
+ * replicas = 3} or {@code spec} without a colon.
  */
 public final class NearEntry {
   private static final Pattern WITHOUT_SEPARATOR =
@@ -21,7 +21,7 @@ public final class NearEntry {
 
   private NearEntry() {}
 
-  /** Returns the entry that a text was meant as, {@code replicas: 3}. */
+  /** Returns the intended entry, such as {@code replicas: 3}. */
   public static Optional<String> of(String text) {
     Matcher matcher = WITHOUT_SEPARATOR.matcher(text);
     return matcher.matches()
@@ -30,9 +30,9 @@ public final class NearEntry {
   }
 
   /**
-   * Returns the cause of a fault that the parser finds at the first colon after such a line.
+   * Explains a syntax error that is caused by a malformed entry on the previous line.
    *
-   * @param fault where the parser stumbles
+   * @param fault the location of the parser error
    */
   static Optional<Finding> cause(String text, Place fault) {
     List<String> lines = text.lines().limit(fault.line() - 1L).toList();

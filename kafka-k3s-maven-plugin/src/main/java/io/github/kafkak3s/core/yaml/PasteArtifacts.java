@@ -9,25 +9,25 @@ import java.util.Optional;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
-/** What a text brings along that was copied from a page, a chat or a chart, and that is no YAML. */
+/** Detects non-YAML content pasted from a web page, chat or Helm chart. */
 final class PasteArtifacts {
   private static final String FENCE = "```";
 
-  /** A blank that only looks like one, where YAML has to see a blank. */
+  /** Matches a non-ASCII space where YAML requires a regular space. */
   private static final Pattern ODD_BLANK = Pattern.compile("(?:^ *|[:-])([\\p{Zs}&&[^ ]])");
 
-  /** An expression of Helm's templates in place of a value or a line. */
+  /** Matches a Helm template expression used as a value or a line. */
   private static final Pattern TEMPLATE = Pattern.compile("(?:^|[:-]) *(\\{\\{)");
 
-  /** What a shell, Maven's resource filtering or Flux would replace. */
+  /** Matches a placeholder for a shell, Maven resource filtering or Flux. */
   private static final Pattern VARIABLE = Pattern.compile("\\$\\{[^}]*}|@[A-Za-z][\\w.-]*@");
 
   private PasteArtifacts() {}
 
   /**
-   * Returns what the parser's fault comes from, if it is that.
+   * Returns a finding if a paste artifact explains the syntax error.
    *
-   * @param fault where the parser stumbles: at the cause or behind it
+   * @param fault the location of the parser error, at or after the cause
    */
   static Optional<Finding> cause(String text, Place fault) {
     List<String> lines = text.lines().limit(fault.line()).toList();
@@ -53,11 +53,11 @@ final class PasteArtifacts {
           return finding(
               new Place(fault.file(), line, column, ""),
               variable.group() + " is a variable, and nothing here expands it",
-              "write the value itself; a text that has to contain it stands in quotes");
+              "write the value itself; if the string must contain it, put it in quotes");
         }
       }
       Matcher odd = ODD_BLANK.matcher(content);
-      // People may write what they like in comments.
+      // Ignore unusual spaces in comments.
       if (odd.find() && content.lastIndexOf('#', odd.start(1)) < 0) {
         int column = 1 + content.codePointCount(0, odd.start(1));
         return finding(

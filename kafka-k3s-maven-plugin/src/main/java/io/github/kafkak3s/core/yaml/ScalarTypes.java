@@ -5,14 +5,14 @@ import java.util.Set;
 import java.util.regex.Pattern;
 
 /**
- * What Kubernetes' own readers make of a text without quotes: kubectl's (go-yaml 2, YAML 1.1's
- * words) or Kustomize's, which writes dates anew.
+ * Predicts how Kubernetes tools type unquoted scalars. kubectl follows YAML 1.1 (go-yaml 2), and
+ * Kustomize also reformats dates.
  */
 public final class ScalarTypes {
   private static final int MAX_WORD_LENGTH = 5;
   private static final int MAX_NUMBER_LENGTH = 400;
 
-  /** Words in lower case, with a capital, or in capitals; not in any other mixture. */
+  /** The YAML 1.1 booleans, in lower case, capitalized or upper case only. */
   private static final Set<String> BOOLEANS = Set.of(
       "y", "Y", "yes", "Yes", "YES", "n", "N", "no", "No", "NO", "on", "On", "ON", "off", "Off",
       "OFF", "true", "True", "TRUE", "false", "False", "FALSE");
@@ -31,15 +31,15 @@ public final class ScalarTypes {
   private ScalarTypes() {}
 
   /**
-   * Returns what a scalar is read as, {@code a number}, {@code a boolean} or {@code a date}; empty
-   * where it stays a text, or is nothing.
+   * Returns the implicit type of a scalar: {@code a number}, {@code a boolean} or {@code a date}.
+   * Returns empty for strings and null.
    */
   public static Optional<String> retyped(YamlScalar scalar) {
     String text = scalar.text();
     if (!scalar.isPlain() || text.isEmpty() || text.length() > MAX_NUMBER_LENGTH) {
       return Optional.empty();
     }
-    // Most texts begin with a letter.
+    // Fast path: most scalars start with a letter.
     char first = text.charAt(0);
     if (first > '9') {
       return text.length() <= MAX_WORD_LENGTH && BOOLEANS.contains(text)

@@ -2,7 +2,7 @@ package io.github.kafkak3s.core.yaml;
 
 import java.util.stream.IntStream;
 
-/** The lines of a text, found when they are first asked for. */
+/** A lazily built index of the lines in a text. */
 final class TextLines {
   private final String text;
   private int[] starts;
@@ -12,8 +12,8 @@ final class TextLines {
   }
 
   /**
-   * Returns the column, from 1, of the first character that is no blank in the lines below one; 1
-   * where there is none.
+   * Returns the 1-based column of the first non-space character after the given line, or 1 if there
+   * is none.
    */
   int firstColumnBelow(int line) {
     if (starts == null) {

@@ -5,13 +5,11 @@ import org.yaml.snakeyaml.reader.StreamReader;
 import org.yaml.snakeyaml.scanner.Constant;
 
 /**
- * SnakeYAML's view of a text that is in memory as a whole. Its own reader copies what is not
- * consumed yet for every 1,023 characters that it fetches: time that grows with the square of the
- * longest token.
+ * A SnakeYAML reader for in-memory text. The built-in reader recopies its buffer every 1,023
+ * characters, which takes quadratic time on long tokens.
  *
- * <p>Its scanner takes no tab between tokens, but YAML and kubectl do. It looks ahead by
- * {@link #peek(int)}, where such a tab is a space, and takes texts by {@link #prefix}, where it is
- * itself.
+ * <p>This reader also accepts tabs between tokens, as YAML and kubectl do. {@link #peek(int)} shows
+ * such tabs to the scanner as spaces, while {@link #prefix} returns them unchanged.
  */
 final class WholeTextReader extends StreamReader {
   private final int[] codePoints;
@@ -22,9 +20,9 @@ final class WholeTextReader extends StreamReader {
   private int column;
 
   /**
-   * Reads a text.
+   * Creates a reader.
    *
-   * @param hasTabs whether there is a tab in it
+   * @param hasTabs whether the text contains a tab
    */
   WholeTextReader(int[] codePoints, boolean hasTabs) {
     super("");
@@ -32,11 +30,11 @@ final class WholeTextReader extends StreamReader {
     this.ahead = hasTabs ? withoutTabs(codePoints) : codePoints;
   }
 
-  /** Returns the text with spaces in place of tabs, but for those that indent or are escaped. */
+  /** Replaces tabs with spaces, except indenting and escaped tabs. */
   private static int[] withoutTabs(int[] codePoints) {
     int[] changed = codePoints;
-    // As in libyaml, no tab may stand before a key of a block: at the start of a line, and after
-    // the dash of a list.
+    // As in libyaml, a tab cannot precede a block key, either at the start of a line or after a
+    // list dash.
     boolean mayBeKey = true;
     for (int at = 0; at < codePoints.length; at++) {
       int c = codePoints[at];
@@ -83,7 +81,9 @@ final class WholeTextReader extends StreamReader {
     return peek(0);
   }
 
-  /** Returns the code point so many behind the next one; 0 behind the end, which no text holds. */
+  /**
+   * Returns the code point at the given lookahead, or 0 past the end. Valid text never contains 0.
+   */
   @Override
   public int peek(int distance) {
     return next + distance < ahead.length ? ahead[next + distance] : 0;

@@ -2,7 +2,7 @@ package io.github.kafkak3s.core.yaml;
 
 import java.util.List;
 
-/** A sequence. */
+/** A YAML sequence. */
 public final class YamlList extends YamlNode {
   private final List<YamlNode> items;
 
@@ -19,8 +19,8 @@ public final class YamlList extends YamlNode {
   }
 
   /**
-   * Returns a list of other items that stands where this one stands; for merging documents. The
-   * items keep their own places and pointers.
+   * Returns a list with the given items at this list's source location. The items keep their own
+   * locations and pointers.
    */
   public YamlList with(List<YamlNode> otherItems) {
     return here(new YamlList(file(), line(), column(), otherItems));

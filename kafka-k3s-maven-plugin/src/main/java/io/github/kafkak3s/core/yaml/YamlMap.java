@@ -8,21 +8,25 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 
-/** A mapping in the order of the file; merge keys are resolved, keys are unique. */
+/** A YAML mapping in file order, with merge keys resolved and unique keys. */
 public final class YamlMap extends YamlNode {
   /**
-   * One key and its value.
+   * A key and its value.
    *
-   * @param key the key as a scalar, where its value was written
-   * @param first the key that stood there before patches gave it another value; the same without
+   * @param key the key, located where the current value was written
+   * @param first the original key before any patch replaced the value; otherwise the same as {@code
+   * key}
    */
   public record Entry(YamlScalar key, YamlNode value, YamlScalar first) {
-    /** Makes an entry that no patch has changed. */
+    /** Creates an unpatched entry. */
     public Entry(YamlScalar key, YamlNode value) {
       this(key, value, key);
     }
 
-    /** Returns what takes the place of an entry, which may be null. */
+    /**
+     * Returns this entry as a replacement for {@code old}, keeping its original key. {@code old}
+     * may be null.
+     */
     public Entry insteadOf(Entry old) {
       return old == null ? this : new Entry(key, value, old.first);
     }
@@ -32,7 +36,7 @@ public final class YamlMap extends YamlNode {
       return key.text();
     }
 
-    /** Returns where the key stands, with the pointer of the value that is written there. */
+    /** Returns the key's source location, with the JSON pointer of its value. */
     public Place keyPlace() {
       return key.place();
     }
@@ -40,7 +44,7 @@ public final class YamlMap extends YamlNode {
 
   private final Map<String, Entry> entries;
 
-  /** Makes a mapping of entries that no longer change. */
+  /** Creates a mapping. The caller must not modify {@code entries} afterwards. */
   YamlMap(String file, int line, int column, Map<String, Entry> entries) {
     super(file, line, column);
     this.entries = Collections.unmodifiableMap(entries);
@@ -55,17 +59,17 @@ public final class YamlMap extends YamlNode {
   }
 
   /**
-   * Returns a mapping with other entries that stands where this one stands; for merging documents.
-   * The entries keep their own places and pointers.
+   * Returns a mapping with the given entries at this mapping's source location. The entries keep
+   * their own locations and pointers.
    */
   public YamlMap with(Map<String, Entry> otherEntries) {
     return here(new YamlMap(file(), line(), column(), new LinkedHashMap<>(otherEntries)));
   }
 
   /**
-   * Returns a mapping with a value for a key; itself where it has that value.
+   * Returns a copy with the key set, or this mapping if it already has that value.
    *
-   * @param key the key where the value was written
+   * @param key the key, located where the value was written
    */
   public YamlMap with(YamlScalar key, YamlNode value) {
     Entry old = entries.get(key.text());
@@ -77,7 +81,7 @@ public final class YamlMap extends YamlNode {
     return with(changed);
   }
 
-  /** Returns a mapping without a key; itself where it has none. */
+  /** Returns a copy without the key, or this mapping if the key is absent. */
   public YamlMap without(String name) {
     if (!entries.containsKey(name)) {
       return this;
@@ -97,7 +101,7 @@ public final class YamlMap extends YamlNode {
     return entries;
   }
 
-  /** Returns the value of a key, if it is there. */
+  /** Returns the value of a key, if present. */
   public Optional<YamlNode> get(String name) {
     Entry entry = entries.get(name);
     return entry == null ? Optional.empty() : Optional.of(entry.value());

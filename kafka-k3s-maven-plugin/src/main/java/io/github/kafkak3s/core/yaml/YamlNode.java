@@ -8,11 +8,11 @@ import java.util.List;
 import java.util.Map;
 
 /**
- * A value of a YAML document and where it stands. Immutable once the reader has returned it. An
- * aliased value is one node that stands at its anchor; YAML keeps no place of the alias.
+ * A YAML value with its source location. Immutable once parsed. An alias resolves to the anchored
+ * node, so it has the anchor's location.
  */
 public abstract sealed class YamlNode permits YamlMap, YamlList, YamlScalar {
-  /** Room for most pointers. */
+  /** The initial buffer size for JSON pointers. */
   private static final int LENGTH = 80;
 
   private final String file;
@@ -29,9 +29,8 @@ public abstract sealed class YamlNode permits YamlMap, YamlList, YamlScalar {
   }
 
   /**
-   * Binds this node below its first parent, and what is in it below itself. Called from the root
-   * downwards in the order of the text, so that a value is where its anchor is, wherever an alias
-   * names it.
+   * Binds this node and its children to their first parent. Binding runs in document order, so an
+   * aliased value gets the pointer of its anchor.
    */
   final void below(YamlNode newParent, String newStep) {
     if (parent == null) {
@@ -43,31 +42,31 @@ public abstract sealed class YamlNode permits YamlMap, YamlList, YamlScalar {
 
   abstract void bindChildren();
 
-  /** Returns an empty text that stands where this value stands. */
+  /** Returns an empty string node at this node's location. */
   public final YamlScalar emptyText() {
     return here(new YamlScalar(file, line, column, "", false, 0));
   }
 
-  /** Returns an empty mapping that stands where this value stands. */
+  /** Returns an empty mapping at this node's location. */
   public final YamlMap emptyMap() {
     return here(new YamlMap(file, line, column, Map.of()));
   }
 
-  /** Returns an empty list that stands where this value stands. */
+  /** Returns an empty list at this node's location. */
   public final YamlList emptyList() {
     return here(new YamlList(file, line, column, List.of()));
   }
 
-  /** Gives the pointer of this node to another one, which takes its place. */
+  /** Gives a replacement node the same JSON pointer as this node. */
   final <T extends YamlNode> T here(T other) {
     ((YamlNode) other).parent = parent;
     ((YamlNode) other).step = step;
     return other;
   }
 
-  /** Returns where this value stands. */
+  /** Returns this value's source location. */
   public final Place place() {
-    // Rules ask for the places of the same values again and again.
+    // Cached, because many rules request the same locations.
     if (place == null) {
       place = new Place(file, line, column, pointer());
     }
@@ -88,7 +87,7 @@ public abstract sealed class YamlNode permits YamlMap, YamlList, YamlScalar {
     }
   }
 
-  /** Returns the name that the file is known by to the user. */
+  /** Returns the file's display name. */
   public final String file() {
     return file;
   }
@@ -103,7 +102,7 @@ public abstract sealed class YamlNode permits YamlMap, YamlList, YamlScalar {
     return column;
   }
 
-  /** Returns the value below a path of keys and list indices, or null where there is none. */
+  /** Returns the value at a path of keys and list indices, or null if there is none. */
   public final YamlNode at(String... path) {
     YamlNode here = this;
     for (String next : path) {
@@ -120,10 +119,7 @@ public abstract sealed class YamlNode permits YamlMap, YamlList, YamlScalar {
     return here;
   }
 
-  /**
-   * Returns where the value below a path of keys and list indices stands; where there is none, the
-   * nearest value above it that is there.
-   */
+  /** Returns the location of the value at a path, or of its nearest existing ancestor. */
   public final Place placeOf(String... path) {
     YamlNode nearest = this;
     for (String next : path) {
@@ -137,8 +133,8 @@ public abstract sealed class YamlNode permits YamlMap, YamlList, YamlScalar {
   }
 
   /**
-   * Returns where the key of a value below stands; where there is no such value, the nearest key
-   * above it, or this value itself.
+   * Returns the location of the key at a path. Falls back to the nearest existing ancestor key,
+   * then to this node.
    */
   public final Place keyPlaceOf(String... path) {
     YamlNode nearest = this;
@@ -152,22 +148,22 @@ public abstract sealed class YamlNode permits YamlMap, YamlList, YamlScalar {
     return nearest.place();
   }
 
-  /** Returns the text of the scalar below a path of keys; empty where there is none, or null. */
+  /** Returns the scalar text at a path, or an empty string if it is missing or null. */
   public final String textAt(String... path) {
     return at(path) instanceof YamlScalar scalar && !scalar.isNull() ? scalar.text() : "";
   }
 
-  /** Returns the entries of the map below a path of keys; none where there is no map. */
+  /** Returns the entries of the map at a path; empty if there is no map. */
   public final Collection<YamlMap.Entry> entriesAt(String... path) {
     return at(path) instanceof YamlMap map ? map.entries() : List.of();
   }
 
-  /** Returns the items of the list below a path of keys; none where there is no list. */
+  /** Returns the items of the list at a path; empty if there is no list. */
   public final List<YamlNode> itemsAt(String... path) {
     return at(path) instanceof YamlList list ? list.items() : List.of();
   }
 
-  /** Returns the text of each item of the list below a path of keys, as {@link #textAt} does. */
+  /** Returns the text of each item in the list at a path, as {@link #textAt} does. */
   public final List<String> textsAt(String... path) {
     List<String> texts = new ArrayList<>();
     for (YamlNode item : itemsAt(path)) {
@@ -176,7 +172,7 @@ public abstract sealed class YamlNode permits YamlMap, YamlList, YamlScalar {
     return texts;
   }
 
-  /** Returns the maps among the items of the list below a path of keys. */
+  /** Returns the items of the list at a path that are maps. */
   public final List<YamlMap> mapsAt(String... path) {
     List<YamlMap> maps = new ArrayList<>();
     for (YamlNode item : itemsAt(path)) {
@@ -187,10 +183,7 @@ public abstract sealed class YamlNode permits YamlMap, YamlList, YamlScalar {
     return maps;
   }
 
-  /**
-   * Returns every scalar of the value below a path of keys, in the order of the text; none where
-   * there is no value. What an alias names is there as often as it is named.
-   */
+  /** Returns all scalars under a path in document order. Aliased values appear once per use. */
   public final List<YamlScalar> scalarsAt(String... path) {
     YamlNode value = at(path);
     if (value == null) {
@@ -201,12 +194,9 @@ public abstract sealed class YamlNode permits YamlMap, YamlList, YamlScalar {
     return scalars;
   }
 
-  /** Adds every scalar of this value; itself where it is one. */
+  /** Appends all scalars in this node, including the node itself if it is a scalar. */
   abstract void addScalars(List<YamlScalar> scalars);
 
-  /**
-   * Returns what kind of value this is, in words for a message: {@code a map}, {@code a list},
-   * {@code text}.
-   */
+  /** Describes the node type for messages: {@code a map}, {@code a list} or {@code text}. */
   public abstract String kind();
 }

@@ -32,9 +32,9 @@ import org.yaml.snakeyaml.parser.ParserImpl;
 import org.yaml.snakeyaml.reader.StreamReader;
 
 /**
- * Reads YAML text into nodes with places. Works on the parser's events, because its composer
- * neither rejects duplicate keys nor bounds what aliases expand to. Every fault becomes a finding
- * of KK0001; no input makes it throw.
+ * Parses YAML into nodes with source locations. It uses SnakeYAML's event API, because the composer
+ * neither rejects duplicate keys nor limits alias expansion. Errors are reported as KK0001 findings
+ * and never thrown.
  */
 public final class YamlReader {
   private static final String TAG_PREFIX = "tag:yaml.org,2002:";
@@ -58,7 +58,7 @@ public final class YamlReader {
   private long nodes;
   private Mark reached;
 
-  /** A value with a name: how many values it is in all, and how many levels of maps and lists. */
+  /** An anchored node, with its total number of values and its nesting depth. */
   private record Anchored(YamlNode node, long size, int height) {}
 
   private YamlReader(
@@ -78,7 +78,10 @@ public final class YamlReader {
     this.lines = new TextLines(text);
   }
 
-  /** Reads a text that holds exactly one document; empty, with a finding, where it does not. */
+  /**
+   * Parses a single document. Reports an error and returns empty unless the text has exactly one
+   * valid document.
+   */
   public static Optional<YamlNode> readOne(
       String file, String text, YamlLimits limits, Findings findings) {
     int before = findings.errorCount();
@@ -89,7 +92,7 @@ public final class YamlReader {
     return only(file, documents, findings);
   }
 
-  /** Returns the only document of a text; empty, with a finding, where there is none or several. */
+  /** Returns the only document in the list, or reports an error and returns empty. */
   public static Optional<YamlNode> only(String file, List<YamlNode> documents, Findings findings) {
     if (documents.isEmpty()) {
       findings.add(SYNTAX, Place.ofFile(file), "the file is empty", "");
@@ -106,20 +109,17 @@ public final class YamlReader {
     return Optional.of(documents.get(0));
   }
 
-  /**
-   * Reads every document of a text; those after a fault are not read. Documents without content are
-   * left out.
-   */
+  /** Parses all documents up to the first error, skipping empty documents. */
   public static List<YamlNode> readAll(
       String file, String text, YamlLimits limits, Findings findings) {
     return readAll(file, text, limits, findings, Optional.empty());
   }
 
   /**
-   * Reads every document of a text and goes on after a key that stands twice in one map, the last
-   * value kept, as Kubernetes' own clients do.
+   * Parses all documents, continuing after duplicate keys. The last value wins, as in Kubernetes
+   * clients.
    *
-   * @param duplicateKey the rule that such a key is a finding of
+   * @param duplicateKey the rule under which duplicate keys are reported
    */
   public static List<YamlNode> readAll(
       String file, String text, YamlLimits limits, Findings findings, Rule duplicateKey) {
@@ -148,7 +148,7 @@ public final class YamlReader {
     return documents;
   }
 
-  /** The markers of a merge are the root of whatever the parser stumbles over. */
+  /** Reports merge conflict markers, which are the likely cause of any syntax error. */
   private static Optional<Finding> conflict(String file, String text) {
     OptionalInt line = MergeConflicts.firstLine(text);
     return line.isEmpty()
@@ -168,7 +168,7 @@ public final class YamlReader {
       return finding(place(file, mark), describe(e), helpFor(e));
     }
     if (fault instanceof NumberFormatException) {
-      // SnakeYAML reads the eight digits of an escape \U as a signed int.
+      // SnakeYAML parses the eight digits of a long Unicode escape as a signed int.
       return finding(
           place(file, reached),
           "a number after this place is out of range: an escape \\U, perhaps",
@@ -276,7 +276,7 @@ public final class YamlReader {
       plain = PLAIN_TAGS.contains(tag);
     }
     Mark mark = event.getStartMark();
-    // Only an escape can bring in what no text of a file holds.
+    // Only an escape sequence can produce an unpaired surrogate.
     if (event.isDQuoted() && holdsHalfCharacter(event.getValue())) {
       throw new Fault(
           place(file, mark),
@@ -294,7 +294,9 @@ public final class YamlReader {
         file, mark.getLine() + 1, mark.getColumn() + 1, event.getValue(), plain, blockColumn);
   }
 
-  /** kubectl cannot tell how far a block is indented whose first text is a tab. */
+  /**
+   * Returns whether a block scalar starts with a tab, which breaks kubectl's indentation detection.
+   */
   private static boolean startsWithTab(ScalarEvent event) {
     boolean isBlock = event.isLiteral() || event.isFolded();
     int start = 0;
@@ -306,7 +308,7 @@ public final class YamlReader {
 
   private static boolean holdsHalfCharacter(String text) {
     for (int at = 0; at < text.length(); at += Character.charCount(text.codePointAt(at))) {
-      // A code point in this range is a surrogate without its other half.
+      // A code point in this range is an unpaired surrogate.
       int c = text.codePointAt(at);
       if (c >= Character.MIN_SURROGATE && c <= Character.MAX_SURROGATE) {
         return true;
@@ -403,11 +405,11 @@ public final class YamlReader {
     String problem =
         e.getProblem() == null ? "this is not YAML" : e.getProblem().strip();
     String context = e.getContext() == null ? "" : " " + e.getContext().strip();
-    // The parser quotes the character that it stumbles over, whatever it is.
+    // The parser's message can quote a control character from the input.
     return (problem + context).replaceAll("\\s+", " ").replaceAll("\\p{Cc}", "\uFFFD");
   }
 
-  /** Returns whether the parser may have read the line above as text. */
+  /** Returns whether the error suggests a missing colon on the previous line. */
   private static boolean hasNoColon(RuntimeException fault) {
     return fault instanceof MarkedYAMLException e
         && e.getProblem() != null
@@ -455,7 +457,7 @@ public final class YamlReader {
   private static Optional<Finding> firstForbidden(String file, int[] text) {
     for (int at = 0; at < text.length; at++) {
       int c = text[at];
-      // ASCII is most of any manifest.
+      // Fast path for printable ASCII.
       if ((c < ' ' || c > '~') && c != '\n' && !StreamReader.isPrintable(c)) {
         return Optional.of(finding(
             Place.after(file, new String(text, 0, at)),
@@ -466,7 +468,7 @@ public final class YamlReader {
     return Optional.empty();
   }
 
-  /** Ends the reading of one text; never leaves this class. */
+  /** Aborts parsing. Always caught within this class. */
   private static final class Fault extends RuntimeException {
     private static final long serialVersionUID = 1L;
     private final transient Place place;

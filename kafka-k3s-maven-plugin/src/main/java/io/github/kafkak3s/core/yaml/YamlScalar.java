@@ -3,7 +3,7 @@ package io.github.kafkak3s.core.yaml;
 import io.github.kafkak3s.core.diagnostics.Place;
 import java.util.List;
 
-/** A scalar: its text as written, untyped. Its type depends on the schema. */
+/** An untyped YAML scalar. The schema determines how its text is interpreted. */
 public final class YamlScalar extends YamlNode {
   private final String text;
   private final boolean plain;
@@ -17,10 +17,10 @@ public final class YamlScalar extends YamlNode {
   }
 
   /**
-   * Returns where a line of the text stands: exactly for a literal block ({@code |}), whose lines
-   * are lines of the file; else where the scalar stands.
+   * Returns the location of a line within a literal block ({@code |}). For other scalars, returns
+   * the scalar's location.
    *
-   * @param lineOfText counted from 1
+   * @param lineOfText the 1-based line within the scalar
    */
   public Place placeOfLine(int lineOfText) {
     return blockColumn == 0
@@ -28,20 +28,20 @@ public final class YamlScalar extends YamlNode {
         : new Place(file(), line() + lineOfText, blockColumn, pointer());
   }
 
-  /** Returns another text that stands where this one stands; for merging documents. */
+  /** Returns a string scalar with the given text at this scalar's location. */
   public YamlScalar with(String otherText) {
     return here(new YamlScalar(file(), line(), column(), otherText, false, 0));
   }
 
-  /** Returns a text without quotes that stands where this one stands. */
+  /** Returns an unquoted scalar with the given text at this scalar's location. */
   public YamlScalar plain(String otherText) {
     return here(new YamlScalar(file(), line(), column(), otherText, true, 0));
   }
 
   /**
-   * Returns a text of a file that is not YAML, as the value of a key in {@code data}.
+   * Wraps text from a non-YAML file as the value of a key under {@code data}.
    *
-   * @param line its line; 0 where it is the whole file
+   * @param line the text's line in the file; 0 for the whole file
    */
   public static YamlScalar ofData(String file, int line, String key, String text) {
     YamlScalar scalar =
@@ -52,20 +52,20 @@ public final class YamlScalar extends YamlNode {
     return scalar;
   }
 
-  /** Returns the text, after quotes and folding, before any typing. */
+  /** Returns the text after unquoting and folding, without type conversion. */
   public String text() {
     return text;
   }
 
   /**
-   * Returns whether the text stood without quotes and not as a block; only such text can mean null,
-   * number or boolean.
+   * Returns whether the scalar is unquoted and not a block. Only plain scalars can be null, numbers
+   * or booleans.
    */
   public boolean isPlain() {
     return plain;
   }
 
-  /** Returns whether this is YAML's null: nothing, {@code ~} or {@code null} without quotes. */
+  /** Returns whether this is YAML null: an unquoted empty value, {@code ~} or {@code null}. */
   public boolean isNull() {
     return plain
         && switch (text) {

@@ -20,26 +20,26 @@ import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.util.Optional;
 
-/** Reads a text file within bounds; every fault becomes a finding of KK0013. */
+/** Reads text files with a size limit. Errors are reported as KK0013 findings. */
 public final class YamlSource {
-  /** What Java puts where bytes are no text; a file may hold it as well. */
+  /** Java's replacement for undecodable bytes. A valid file can also contain it. */
   private static final char REPLACEMENT = '\uFFFD';
 
   private YamlSource() {}
 
   /**
-   * Reads a file as {@link #decode} does.
+   * Reads a file and decodes it with {@link #decode}.
    *
    * @param path the file
-   * @param name how the user knows it
-   * @return the text, or nothing with a finding
+   * @param name the file's display name
+   * @return the text, or empty if an error was reported
    */
   public static Optional<String> read(
       Path path, String name, YamlLimits limits, Findings findings) {
     return bytes(path, name, limits, findings).flatMap(bytes -> decode(bytes, name, findings));
   }
 
-  /** Returns the bytes of a file, or nothing with a finding. */
+  /** Reads a file's bytes, or reports an error and returns empty. */
   public static Optional<byte[]> bytes(
       Path path, String name, YamlLimits limits, Findings findings) {
     try {
@@ -69,8 +69,8 @@ public final class YamlSource {
   }
 
   /**
-   * Decodes bytes as UTF-8, or as UTF-16 where a byte order mark at the start says so, as Windows
-   * PowerShell writes; the mark is left out. Kubernetes' own tools read both.
+   * Decodes UTF-8, or UTF-16 with a byte order mark as written by Windows PowerShell, and strips
+   * the mark. Kubernetes tools accept both encodings.
    */
   public static Optional<String> decode(byte[] bytes, String name, Findings findings) {
     Charset charset = startsWith(bytes, 0xFE, 0xFF)
@@ -97,12 +97,12 @@ public final class YamlSource {
     return Optional.of(out.toString());
   }
 
-  /** Returns the number of bytes of a byte order mark of UTF-8 at the start: 3, or none. */
+  /** Returns the length of a leading UTF-8 byte order mark: 3 or 0. */
   public static int lengthOfMark(byte[] bytes) {
     return startsWith(bytes, 0xEF, 0xBB, 0xBF) ? 3 : 0;
   }
 
-  /** Returns what a failed access says, in words for a message and without the path. */
+  /** Describes an I/O error for a message, without the path. */
   public static String reason(IOException e) {
     if (e instanceof AccessDeniedException) {
       return "access denied";

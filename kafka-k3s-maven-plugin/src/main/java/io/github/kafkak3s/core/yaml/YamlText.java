@@ -5,10 +5,9 @@ import java.util.Set;
 import java.util.regex.Pattern;
 
 /**
- * How a text is written in YAML so that every reader gives back that text: plain where no reader of
- * YAML 1.1 or 1.2 (SnakeYAML, PyYAML, go-yaml and so kubectl, Kustomize, Argo CD and Flux, the core
- * and the JSON schema) takes it for something else, else in double quotes. The rules are a little
- * wider than the union of the readers' own, because a needless pair of quotes costs nothing.
+ * Formats strings so that every YAML 1.1 and 1.2 parser reads them back unchanged, including
+ * SnakeYAML, PyYAML and go-yaml (used by kubectl, Kustomize, Argo CD and Flux). Strings are
+ * double-quoted if any parser could misread them. The rules err on the side of quoting.
  */
 final class YamlText {
   private static final Set<String> WORDS =
@@ -17,10 +16,9 @@ final class YamlText {
   private static final int MAX_WORD_LENGTH = 8;
 
   /**
-   * What looks like a number or a date: decimals with any of {@code _ , . :} (YAML 1.1 counts
-   * {@code 12:30:45} to the base 60, and its own definition of a float takes {@code 1.2.3}),
-   * exponents, {@code 0b 0o 0x} and hexadecimal floats (Go), infinities, whatever starts like a
-   * date.
+   * Matches anything that a parser could read as a number or date: digits with {@code _ , . :}
+   * (YAML 1.1 reads {@code 12:30:45} as base 60 and {@code 1.2.3} as a float), exponents, {@code 0b
+   * 0o 0x} prefixes, Go's hexadecimal floats, infinities and date prefixes.
    */
   private static final Pattern NUMBER = Pattern.compile("[-+]?[0-9_,.:]+([eE][-+]?[0-9_]*)?"
       + "|[-+]?0[bBoO][0-9_]*"
@@ -36,9 +34,8 @@ final class YamlText {
   }
 
   /**
-   * Returns whether a text is written as a {@code |} block: it has several lines (or one that
-   * ends), and every reader and Kustomize's own writer keep it one. Kustomize turns a block with a
-   * tab or a trailing blank into one quoted line.
+   * Returns whether a multi-line string can be written as a {@code |} block. Tabs and trailing
+   * spaces rule this out, because Kustomize would rewrite the block as a quoted line.
    */
   static boolean fitsBlock(String text) {
     if (text.indexOf('\n') < 0 || text.charAt(0) == '\n') {
@@ -73,7 +70,10 @@ final class YamlText {
     return previous != ' ' && previous != ':' && !isReserved(text);
   }
 
-  /** Indicators never start a plain text here, not even where YAML would allow it. */
+  /**
+   * Returns whether the string can start unquoted. This is stricter about indicator characters than
+   * YAML requires.
+   */
   private static boolean startsPlain(String text) {
     char first = text.charAt(0);
     if (isWord(first)) {
@@ -104,7 +104,7 @@ final class YamlText {
     return c >= 'a' && c <= 'z' || c >= 'A' && c <= 'Z';
   }
 
-  /** Uses the escapes that JSON knows too. */
+  /** Double-quotes a string, using only JSON-compatible escapes. */
   static String quoted(String text) {
     StringBuilder out = new StringBuilder(text.length() + 8).append('"');
     for (int i = 0; i < text.length(); i += Character.charCount(text.codePointAt(i))) {
@@ -128,12 +128,11 @@ final class YamlText {
   }
 
   /**
-   * Returns whether a character is written as an escape: what YAML calls not printable, its line
-   * breaks beyond LF, and what a reviewer would not see (blanks of other kinds, zero widths,
-   * changes of direction). Fixed ranges, since the Unicode tables differ from one Java release to
-   * the next.
+   * Returns whether a character must be escaped: non-printable characters, line breaks other than
+   * LF, and invisible characters such as zero-width or bidirectional controls. The ranges are fixed
+   * because Unicode tables vary between Java releases.
    *
-   * @throws IllegalArgumentException if it is half a surrogate pair, which no encoding can carry
+   * @throws IllegalArgumentException if it is an unpaired surrogate, which cannot be encoded
    */
   private static boolean needsEscape(int c) {
     if (c >= 0xD800 && c <= 0xDFFF) {

@@ -11,7 +11,7 @@ import java.util.TreeMap;
 import java.util.function.Supplier;
 import java.util.regex.Pattern;
 
-/** Turns nodes into trees where no schema says what they are: typed by YAML 1.2's core schema. */
+/** Converts YAML nodes to plain Java trees, typing scalars with the YAML 1.2 core schema. */
 public final class YamlTrees {
   private static final Set<String> BOOLEANS =
       Set.of("true", "True", "TRUE", "false", "False", "FALSE");
@@ -21,17 +21,17 @@ public final class YamlTrees {
 
   private YamlTrees() {}
 
-  /** Returns a tree of maps sorted by key, List, String, Number, Boolean and null. */
+  /** Converts a node to key-sorted maps, lists, strings, numbers, booleans and null. */
   public static Object of(YamlNode node) {
     return of(node, TreeMap::new);
   }
 
-  /** Returns the same tree with its maps in the order of the text. */
+  /** Converts a node like {@link #of(YamlNode)}, but keeps maps in document order. */
   public static Object inOrder(YamlNode node) {
     return of(node, LinkedHashMap::new);
   }
 
-  /** Returns the value below the keys of maps in a tree; null where there is none. */
+  /** Returns the value at a path of map keys, or null if there is none. */
   public static Object at(Object tree, String... keys) {
     Object value = tree;
     for (String key : keys) {

@@ -7,23 +7,20 @@ import java.util.List;
 import java.util.Map;
 
 /**
- * Writes a tree as canonical YAML: the same tree, the same bytes. Two-space indent, list items two
- * below their key, no flow style but {@code {}} and {@code []}, texts of several lines as {@code |}
- * blocks, nothing folded, LF, a final newline. How a text is written is decided by
- * {@link YamlText}.
+ * Writes a tree as deterministic YAML: two-space indentation, indented list items, flow style only
+ * for {@code {}} and {@code []}, {@code |} blocks for multi-line strings, no folding, and LF line
+ * endings with a final newline. {@link YamlText} decides on quoting.
  */
 public final class YamlWriter {
   private static final int INDENT = 2;
 
   /**
-   * YAML readers give up on a {@code key:} longer than 1,024 (go-yaml: bytes); ours is shorter in
-   * any encoding.
+   * Longer keys use explicit {@code ?} syntax. Parsers limit simple keys to 1,024 characters (bytes
+   * in go-yaml), and this length fits in any encoding.
    */
   private static final int MAX_SIMPLE_KEY_LENGTH = 250;
 
-  /**
-   * Fractions with more digits than this before or after the point are written with an exponent.
-   */
+  /** Decimals with a larger scale than this are written with an exponent. */
   private static final int MAX_ZEROS = 30;
 
   private final StringBuilder out = new StringBuilder(2048);
@@ -31,12 +28,12 @@ public final class YamlWriter {
   private YamlWriter() {}
 
   /**
-   * Returns a tree as one YAML document.
+   * Serializes a tree as one YAML document.
    *
-   * @param tree a {@code Map} with {@code String} keys, {@code List}, {@code String},
-   *     {@code Boolean}, integer or finite fraction; written in the order of iteration
-   * @throws IllegalArgumentException if there is anything else in it, null, NaN, an infinity and
-   *     text with half a surrogate pair included
+   * @param tree a {@code Map} with {@code String} keys, {@code List}, {@code String}, {@code
+   * Boolean}, integer or finite decimal; written in iteration order
+   * @throws IllegalArgumentException if the tree contains any other value, including null, NaN,
+   * infinity or an unpaired surrogate
    */
   public static String write(Object tree) {
     YamlWriter writer = new YamlWriter();
@@ -51,9 +48,7 @@ public final class YamlWriter {
     return writer.out.toString();
   }
 
-  /**
-   * Writes entries; the cursor stands where the first key belongs, all others get their own indent.
-   */
+  /** Writes map entries. The caller has already indented the first key. */
   private void map(Map<?, ?> map, int indent) {
     Iterator<? extends Map.Entry<?, ?>> entries = map.entrySet().iterator();
     while (entries.hasNext()) {
@@ -92,7 +87,7 @@ public final class YamlWriter {
     }
   }
 
-  /** Writes items; the cursor stands where the first dash belongs. */
+  /** Writes list items. The caller has already indented the first dash. */
   private void list(List<?> list, int indent) {
     Iterator<?> items = list.iterator();
     while (items.hasNext()) {
@@ -177,8 +172,8 @@ public final class YamlWriter {
   }
 
   /**
-   * Writes a form that YAML 1.1, YAML 1.2 and JSON all read as the same number: with a point, and a
-   * signed exponent.
+   * Formats a decimal with a point and a signed exponent, so that YAML 1.1, YAML 1.2 and JSON read
+   * the same number.
    */
   private static String fraction(BigDecimal value) {
     BigDecimal number = value.stripTrailingZeros();

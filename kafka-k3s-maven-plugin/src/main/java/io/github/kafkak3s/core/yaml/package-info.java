@@ -1,6 +1,6 @@
 /**
- * YAML text and trees of nodes with places. Every reader of YAML in this product goes through
- * {@link io.github.kafkak3s.core.yaml.YamlReader}, so bounds, duplicate keys, merge keys and places
- * are the same everywhere; every writer goes through the canonical {@code YamlWriter}.
+ * Reads and writes YAML with source locations. All input goes through {@link
+ * io.github.kafkak3s.core.yaml.YamlReader}, so limits, duplicate keys and merge keys are handled
+ * consistently. Manifests are written by {@code YamlWriter}.
  */
 package io.github.kafkak3s.core.yaml;

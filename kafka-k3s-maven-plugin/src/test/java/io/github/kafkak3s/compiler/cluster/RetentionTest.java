@@ -12,12 +12,12 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** What a partition keeps where kafka.yaml does not say it, in MiB. */
+/** Tests the default retention size per partition. Sizes are in MiB. */
 class RetentionTest {
   @ParameterizedTest
   @CsvSource({
     "10Gi, 1, 1, 1536, 512",
-    "10Gi, 3, 4, 1536, 512", // on each volume four of its own fit
+    "10Gi, 3, 4, 1536, 512", // the partitions are spread over three volumes
     "100Gi, 1, 1, 19456, 1024",
     "20Gi, 1, 6, 2048, 682",
     "1Gi, 1, 1, 140, 64",

@@ -12,7 +12,7 @@ import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.Optional;
 
-/** Resolved clusters for tests: what a kafka.yaml means, and what a test changes about it. */
+/** Builds resolved clusters for tests from a base kafka.yaml and overrides. */
 final class Clusters {
   private static final OptionCatalogues CATALOGUES = new OptionCatalogues();
 
@@ -28,22 +28,22 @@ final class Clusters {
 
   private Clusters() {}
 
-  /** What the smallest kafka.yaml means. */
+  /** Returns the minimal cluster. */
   static Cluster smallest() {
     return smallest("{}");
   }
 
-  /** What the smallest kafka.yaml means, merged with these fields: {@code spec: {restart: now}}. */
+  /** Returns the minimal cluster with overrides such as {@code spec: {restart: now}}. */
   static Cluster smallest(String changes) {
     return resolve(SMALLEST, changes).orElseThrow();
   }
 
-  /** The same, or nothing where no cluster can be like that. */
+  /** Returns the minimal cluster with overrides, or empty if the result is invalid. */
   static Optional<Cluster> find(String changes) {
     return resolve(SMALLEST, changes);
   }
 
-  /** Three controllers and so many brokers in pools of their own, merged with these fields. */
+  /** Returns a cluster with three dedicated controllers and a broker pool, with overrides. */
   static Cluster dedicated(int brokers, String changes) {
     return resolve("""
         apiVersion: kafka-k3s/v1
@@ -65,7 +65,7 @@ final class Clusters {
             files.get(0), Defaults.NEWEST, CATALOGUES, findings, new ArrayList<>()));
   }
 
-  /** A JSON merge patch: null takes a field away. */
+  /** Applies a JSON merge patch, in which null removes a field. */
   private static Object merged(Object base, Object changes) {
     if (!(changes instanceof Map<?, ?> changed)) {
       return changes;

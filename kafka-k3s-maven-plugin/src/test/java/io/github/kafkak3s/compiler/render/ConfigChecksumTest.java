@@ -10,16 +10,13 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/**
- * What rolls the pods, and what does not; the value itself is held by the smallest cluster's
- * bundle.
- */
+/** Tests which changes restart pods. The checksum value itself is pinned by the golden bundle. */
 class ConfigChecksumTest {
   private final String before = checksum(Clusters.dedicated(3, "{}"));
 
   @Test
   void anotherBrokerRollsNoOther() {
-    // Twelve, so that one pod's name is the start of another's.
+    // With twelve brokers, one pod name is a prefix of another.
     assertEquals(before, checksum(Clusters.dedicated(12, "{}")));
   }
 

@@ -32,7 +32,7 @@ class MetricsTest {
       assertTrue(expression.contains("{kafka_cluster=\"kafka/kafka\"}"), expression);
     }
     Map<String, Object> map = PatchesTest.tree(objects, "kafka-dashboard-configmap.yaml");
-    // Grafana's sidecar puts those of all clusters into one directory.
+    // Grafana's sidecar puts the dashboards of all clusters into one directory.
     String dashboard = (String) Trees.at(map, "data", "kafka-kafka-kafka.json");
     assertEquals("Kafka kafka/kafka", Trees.at(Trees.tree(dashboard), "title"));
     for (String text : List.of(YamlWriter.write(alerts), dashboard)) {

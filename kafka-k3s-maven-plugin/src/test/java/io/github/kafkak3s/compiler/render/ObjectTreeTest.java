@@ -80,7 +80,7 @@ class ObjectTreeTest {
     assertThrows(IllegalStateException.class, () -> ObjectTree.of(volume));
   }
 
-  /** Every field of every model that we render bears the API's name. */
+  /** Checks that every rendered model field is named as in the Kubernetes API. */
   @Test
   void namesOfFieldsAreThoseOfTheApi() {
     Set<Class<?>> seen = new HashSet<>();

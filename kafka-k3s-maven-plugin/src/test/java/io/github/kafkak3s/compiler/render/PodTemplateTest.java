@@ -12,7 +12,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/** What fields of kafka.yaml change about the smallest cluster's pods and their configuration. */
+/** Tests how kafka.yaml fields affect the pods and config of the minimal cluster. */
 class PodTemplateTest {
   @Test
   void kafkaThreeNineLogsByLog4jOne() {
@@ -285,7 +285,7 @@ class PodTemplateTest {
             """), rule);
   }
 
-  /** Fields of the one pool, as changes of kafka.yaml. */
+  /** Returns an override that sets the given fields on the pool. */
   private static String ofPool(String fields) {
     return "{spec: {nodePools: {kafka: {" + fields + "}}}}";
   }
@@ -297,7 +297,7 @@ class PodTemplateTest {
         """.formatted(role);
   }
 
-  /** Returns a tree as it reads after it was written: 60 is 60, whether int or long. */
+  /** Round-trips a tree through YAML so that int and long values compare equal. */
   private static Object normalised(Object tree) {
     return Trees.tree(YamlWriter.write(tree));
   }

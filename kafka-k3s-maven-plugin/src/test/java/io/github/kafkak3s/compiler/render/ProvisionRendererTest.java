@@ -41,8 +41,8 @@ class ProvisionRendererTest {
   }
 
   /**
-   * kubectl, Argo CD and Flux replace the pod of a Deployment where its template differs from what
-   * runs: also when a commit is reverted. Two names would leave the older object as it is.
+   * A changed pod template makes the Deployment rerun the provisioner, even after a revert. With
+   * content-hashed names, the reverted object would already exist and not run.
    */
   @Test
   void everyChangeOfTopicsChangesThePodOfTheSameDeployment() {

@@ -34,7 +34,10 @@ import net.jqwik.api.ForAll;
 import net.jqwik.api.Property;
 import net.jqwik.api.Provide;
 
-/** What holds for the objects of every cluster: pools of any roles, zones, disks, spread, image. */
+/**
+ * Property tests for the rendered objects of clusters with random roles, zones, disks, spread and
+ * image.
+ */
 class RenderedClustersTest {
   private static final Predicate<Pool> EVERY = pool -> true;
 
@@ -206,7 +209,7 @@ class RenderedClustersTest {
           kind.equals("Namespace") ? null : "kafka",
           Trees.at(object.tree(), "metadata", "namespace"));
       String text = YamlWriter.write(CanonicalOrder.of(object.tree()));
-      assertEquals(text, YamlWriter.write(Trees.tree(text)), "what is written reads back");
+      assertEquals(text, YamlWriter.write(Trees.tree(text)), "the YAML round-trips");
       assertNoQuantityIsANumber(object.tree());
     }
     assertEquals(cluster.createNamespace(), fileNames.contains("orders-namespace.yaml"));
@@ -238,7 +241,7 @@ class RenderedClustersTest {
       for (Map.Entry<?, ?> entry : map.entrySet()) {
         boolean plain =
             entry.getKey().equals("selector") && Trees.at(entry.getValue(), "matchLabels") == null;
-        // Namespaces bear Kubernetes' own label, not ours.
+        // Namespace selectors use a built-in Kubernetes label.
         boolean ofPods = !entry.getKey().equals("namespaceSelector");
         if (plain) {
           found.add(Trees.textsAt(entry.getValue()));
@@ -266,7 +269,9 @@ class RenderedClustersTest {
     return objects.get(pool.objectName() + "-statefulset.yaml");
   }
 
-  /** Returns the labels of every pod that the StatefulSets make, and of one that is not Kafka's. */
+  /**
+   * Returns the labels of all StatefulSet pods, plus unrelated pods that selectors must not match.
+   */
   private static Map<String, Map<String, String>> podLabels(
       Cluster cluster, Map<String, Map<String, Object>> objects) {
     Map<String, Map<String, String>> labels = new TreeMap<>();
@@ -305,7 +310,7 @@ class RenderedClustersTest {
     return items.stream().map(item -> Trees.at(item, "name")).toList();
   }
 
-  /** Those of these that kafka.yaml may describe: without a controller, say, it may not. */
+  /** Generates random clusters, discarding invalid combinations such as having no controller. */
   @Provide
   Arbitrary<Cluster> clusters() {
     Arbitrary<String> pool = Combinators.combine(

@@ -21,8 +21,8 @@ import org.junit.jupiter.api.Test;
 import org.yaml.snakeyaml.Yaml;
 
 /**
- * Rendering loads the models and nothing around them: the mapper and the builders, hundreds of
- * classes, would cost more than all else that generate does.
+ * Tests that rendering loads neither Jackson nor the Fabric8 builders, whose hundreds of classes
+ * would dominate the time of {@code generate}.
  */
 class RunTimeClassesTest {
   @Test
@@ -50,7 +50,7 @@ class RunTimeClassesTest {
             .toList());
   }
 
-  /** Loads our classes and the models anew, Jackson not at all. */
+  /** An isolated class loader for the plugin and model classes, without Jackson. */
   private static final class ModelLoader extends URLClassLoader {
     private final Set<String> asked;
 

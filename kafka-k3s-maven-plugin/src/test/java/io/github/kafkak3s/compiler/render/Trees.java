@@ -13,11 +13,11 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 
-/** Trees from YAML text, and values inside trees; for tests that read like manifests. */
+/** Test helpers for parsing YAML into trees and looking up nested values. */
 final class Trees {
   private Trees() {}
 
-  /** Reads a tree; plain scalars are typed as JSON would: numbers, true, false, null, else text. */
+  /** Parses YAML, typing plain scalars as JSON does. */
   static Object tree(String yaml) {
     Findings findings = new Findings();
     YamlNode node = YamlReader.readOne("test.yaml", yaml, YamlLimits.MANIFESTS, findings)
@@ -25,7 +25,7 @@ final class Trees {
     return plain(node);
   }
 
-  /** Returns the value below keys and indexes, or null where there is none. */
+  /** Returns the value at a path of keys and indexes, or null. */
   static Object at(Object tree, Object... steps) {
     Object value = tree;
     for (Object step : steps) {
@@ -40,12 +40,12 @@ final class Trees {
     return value;
   }
 
-  /** Returns a list below keys and indexes; empty where there is none. */
+  /** Returns the list at a path, or an empty list. */
   static List<?> listAt(Object tree, Object... steps) {
     return at(tree, steps) instanceof List<?> list ? list : List.of();
   }
 
-  /** Returns labels or other texts below keys and indexes. */
+  /** Returns the string map at a path, such as labels. */
   static Map<String, String> textsAt(Object tree, Object... steps) {
     Map<String, String> texts = new LinkedHashMap<>();
     if (at(tree, steps) instanceof Map<?, ?> map) {

@@ -25,7 +25,10 @@ import org.apache.kafka.common.security.ssl.SslFactory;
 import org.apache.kafka.common.serialization.StringSerializer;
 import org.junit.jupiter.api.Test;
 
-/** Kafka's own classes read the client files, and shake hands with the nodes' certificate. */
+/**
+ * Tests that Kafka's own classes can load the generated client files and complete a TLS handshake
+ * with the broker certificate.
+ */
 class ClientPropertiesTest {
   private final Authority authority;
 
@@ -33,12 +36,11 @@ class ClientPropertiesTest {
     authority = Authority.lasting("orders");
   }
 
-  /** Makes a Secret. */
   private String secret(Cluster cluster, String name) throws Exception {
     return new ClusterSecrets(cluster).manifest(name, Optional.of(authority), Optional.empty());
   }
 
-  /** Returns what a producer makes of the client file in a Secret. */
+  /** Returns the producer config parsed from a Secret's client file. */
   private static Map<String, ?> client(String secret) throws Exception {
     return client(secret, "client.properties");
   }
@@ -51,7 +53,7 @@ class ClientPropertiesTest {
     return new ProducerConfig(options).values();
   }
 
-  /** Returns the nodes' side. */
+  /** Returns the server-side SSL factory. */
   private SslFactory nodes(Cluster cluster, String clientAuth) throws Exception {
     String secret = secret(cluster, "orders-tls");
     Map<String, Object> options = new HashMap<>();
@@ -71,7 +73,7 @@ class ClientPropertiesTest {
     return new Password(SecretManifest.read(secret, key).orElseThrow());
   }
 
-  /** Returns the session as the nodes see it. */
+  /** Performs a TLS handshake and returns the server's session. */
   private static SSLSession shakeHands(SslFactory server, Map<String, ?> client, String host)
       throws SSLException {
     try (SslFactory factory = new SslFactory(ConnectionMode.CLIENT)) {

@@ -17,7 +17,7 @@ import java.util.ArrayList;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** By which signs in Git a cluster is known to have Secrets, before any is on this computer. */
+/** Tests how committed files show that a cluster already has Secrets. */
 class CommittedAuthorityTest {
   private static final String TLS = "tls: {secret: orders-tls}";
 
@@ -82,7 +82,7 @@ class CommittedAuthorityTest {
           metadata: {name: %s, namespace: orders}
           spec: {encryptedData: {tls.crt: AgBy, tls.key: AgBy, ca.crt: AgBy, password: AgBy}}
           """.formatted(name));
-      // A password may come from elsewhere before the first certificate is made.
+      // A user's password can exist before the first certificate is created.
       assertEquals(!name.endsWith("shop"), isInUse(TLS, "extraManifests: [sealed.yaml]"), name);
     }
   }

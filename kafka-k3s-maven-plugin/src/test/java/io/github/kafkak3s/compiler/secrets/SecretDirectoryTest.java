@@ -23,7 +23,7 @@ import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** What a team does with the Secrets of a cluster over the years. */
+/** Tests the lifecycle of a cluster's Secrets: creation, adding users, rotation and recovery. */
 class SecretDirectoryTest {
   @TempDir
   private Path temporary;
@@ -84,7 +84,7 @@ class SecretDirectoryTest {
     return PosixFilePermissions.toString(Files.getPosixFilePermissions(path));
   }
 
-  /** Devices go on with the password that they have, whatever characters it has. */
+  /** Existing clients keep their password, including special characters. */
   @Test
   void aPasswordOfOnesOwnIsKeptInEveryFile() throws Exception {
     Cluster cluster = SecuredCluster.withUsers("shop", "scada");
@@ -124,11 +124,11 @@ class SecretDirectoryTest {
     assertEquals(
         value("orders-user-shop", "client.properties"),
         value("web_orders-user-shop", "client.properties"));
-    assertFalse(texts().containsKey("shop_orders-user-billing.yaml"), "that of the cluster");
+    assertFalse(texts().containsKey("shop_orders-user-billing.yaml"), "no copy for the cluster's own namespace");
     assertEquals(List.of(), complete(cluster).written());
   }
 
-  /** A password alone does not say that the authority of a running cluster is here. */
+  /** A password-only Secret does not show that the running cluster's CA has been fetched. */
   @Test
   void aPasswordAloneMakesNoSecondAuthority() throws Exception {
     Files.createDirectories(directory());
@@ -189,7 +189,7 @@ class SecretDirectoryTest {
     Map<String, String> before = texts();
     Cluster grown = SecuredCluster.withUsers("shop", "billing");
     assertEquals(
-        "orders-ca.yaml is missing: it has the authority that signed the others",
+        "orders-ca.yaml is missing: it holds the CA that signed the other Secrets",
         assertThrows(GeneralSecurityException.class, () -> complete(grown)).getMessage());
     assertEquals(before, texts());
   }
@@ -209,7 +209,7 @@ class SecretDirectoryTest {
     assertEquals(certificate, value("orders-tls", "ca.crt"));
   }
 
-  /** Returns what {@code kubectl get} prints of some Secrets, and empties the directory. */
+  /** Returns the {@code kubectl get} output for the named Secrets, and empties the directory. */
   private String fetched(String... names) throws IOException {
     StringBuilder list = new StringBuilder("apiVersion: v1\nkind: List\nitems:\n");
     for (String name : names) {
@@ -266,7 +266,7 @@ class SecretDirectoryTest {
     Files.writeString(directory().resolve("from_cluster.yaml"), fetched);
     Cluster cluster = SecuredCluster.withUsers("shop");
     assertEquals(
-        "orders-ca.yaml is another certificate authority than the cluster has",
+        "orders-ca.yaml holds a different certificate authority than the cluster uses",
         assertThrows(GeneralSecurityException.class, () -> complete(cluster)).getMessage());
     Files.delete(directory().resolve("from_cluster.yaml"));
 

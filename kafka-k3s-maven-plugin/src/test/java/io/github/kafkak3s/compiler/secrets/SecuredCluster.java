@@ -8,14 +8,14 @@ import io.github.kafkak3s.core.diagnostics.Findings;
 import io.github.kafkak3s.core.kafka.OptionCatalogues;
 import java.util.ArrayList;
 
-/** The cluster {@code orders} with some way to log in. */
+/** Builds the test cluster {@code orders} with configurable security settings. */
 final class SecuredCluster {
   private SecuredCluster() {}
 
   /**
-   * Resolves it.
+   * Resolves the cluster with the given settings.
    *
-   * @param security fields of {@code spec}, each on a line
+   * @param security fields of {@code spec}, one per line
    */
   static Cluster with(String... security) {
     String text = """
@@ -34,7 +34,7 @@ final class SecuredCluster {
         .orElseThrow(() -> new AssertionError(findings.sorted().toString()));
   }
 
-  /** Resolves it with users who log in with passwords. */
+  /** Resolves the cluster with SCRAM users. */
   static Cluster withUsers(String... names) {
     return with(
         "tls: {secret: orders-tls}",

@@ -31,12 +31,12 @@ import org.junit.jupiter.api.DynamicTest;
 import org.junit.jupiter.api.TestFactory;
 
 /**
- * No step of a field is forgotten. Each declared field is taken out of a golden kafka.yaml that has
- * it: the manifests must change, and {@link SourceMap} must lead from what changes back to the
+ * Tests that every optional field is rendered and mapped. Removing the field from a golden
+ * kafka.yaml must change the manifests, and {@link SourceMap} must map the change back to the
  * field.
  */
 class EveryFieldTest {
-  /** Maps whose fields are not told apart: a finding stands at the map. */
+  /** Sections that are mapped as a whole, so findings point to the section instead of a field. */
   private static final List<String> WHOLE = List.of(
       "spec.image",
       "spec.logging",
@@ -48,20 +48,20 @@ class EveryFieldTest {
       "spec.namespace",
       "spec.networkPolicy");
 
-  /** Fields that no value of an object leads to. */
+  /** Fields that no generated value maps back to. */
   private static final List<String> UNTRACED = List.of(
-      // Lint reads them.
+      // Only used by lint.
       "spec.target",
       "spec.guarantees",
       "spec.lint",
-      // They are parts of scripts, host names or paths.
+      // Embedded in scripts, host names or paths.
       "spec.metadataVersion",
       "spec.clusterId",
       "spec.bootstrap",
       "spec.reformat",
       "spec.clusterDomain",
       "spec.nodePools.<name>.storage.logDir",
-      // They decide which objects, pods, volumes or ports there are.
+      // These control which objects, pods, volumes or ports exist.
       "spec.stopped",
       "spec.validatingAdmissionPolicy",
       "spec.extraManifests",
@@ -72,10 +72,13 @@ class EveryFieldTest {
       "spec.metrics.alerts",
       "spec.metrics.dashboard");
 
-  /** In {@code every-field}, a pool overrides the one and the other has the computed value. */
+  /**
+   * Fields that have no effect in {@code every-field}, where a pool overrides {@code restart} and
+   * the budget equals its default.
+   */
   private static final String HIDDEN = "  restart: now\n  podDisruptionBudget: 2\n";
 
-  /** A cluster of a golden kafka.yaml. */
+  /** A cluster from a golden kafka.yaml. */
   private record Example(Path file, YamlMap tree) {
     Optional<Compilation> compile(YamlMap changed) {
       String text = JsonWriter.write(YamlTrees.inOrder(changed));
@@ -93,7 +96,7 @@ class EveryFieldTest {
     Path smallest = CaseFiles.group(GoldenBundles.GROUP).resolve("smallest/kafka.yaml");
     add(smallest, Files.readString(smallest) + HIDDEN, examples);
     return LanguageReference.sections().entrySet().stream()
-        // Items of a list are passed on together.
+        // List items are passed through as a whole.
         .filter(map -> !map.getKey().isEmpty() && !map.getKey().contains("[]"))
         .flatMap(map -> map.getValue().fields().stream()
             .filter(field -> !field.required())
@@ -124,17 +127,17 @@ class EveryFieldTest {
           assertTrue(
               places.stream().anyMatch(place -> (place + "/").startsWith(pointer)),
               () ->
-                  "what %s changes leads to %s: add a line to SourceMap".formatted(field, places));
+                  "the values that %s changes map to %s: add the field to SourceMap".formatted(field, places));
           return;
         }
       }
     }
     assertTrue(
         isNeeded,
-        field + " changes no golden bundle: render it, and write it into a kafka.yaml of bundles");
+        field + " changes no golden bundle: render it, and use it in a kafka.yaml under bundles/");
   }
 
-  /** Returns the paths at which a field is written, with keys in place of {@code <name>}. */
+  /** Returns the concrete paths at which a field is set, expanding {@code <name>}. */
   private static List<List<String>> written(YamlNode node, List<String> field) {
     if (field.isEmpty()) {
       return List.of(List.of());
@@ -152,7 +155,7 @@ class EveryFieldTest {
     return paths;
   }
 
-  /** Returns the pointers in kafka.yaml that the values which differ lead to. */
+  /** Returns the kafka.yaml pointers that the changed values map to. */
   private static Set<String> placesOfChanges(Compilation with, Compilation without) {
     SourceMap sources = new SourceMap(with.files().values().iterator().next());
     Set<SourceMap.Value> before = values(without, with);
@@ -170,7 +173,7 @@ class EveryFieldTest {
         : map.with(entry.key(), without((YamlMap) entry.value(), path.subList(1, path.size())));
   }
 
-  /** Returns the values of the files that another compilation does not have as they are. */
+  /** Returns the values in the files that differ from the other compilation. */
   private static Set<SourceMap.Value> values(Compilation compilation, Compilation other) {
     Set<SourceMap.Value> values = new LinkedHashSet<>();
     compilation.bundles().get(0).files().forEach((name, text) -> {

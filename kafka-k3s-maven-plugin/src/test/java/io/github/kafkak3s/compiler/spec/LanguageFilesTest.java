@@ -5,7 +5,7 @@ import io.github.kafkak3s.Golden;
 import java.io.IOException;
 import org.junit.jupiter.api.Test;
 
-/** The committed schema and reference page are those of the language as it is. */
+/** Tests that the committed JSON Schema and reference page are up to date. */
 class LanguageFilesTest {
   @Test
   void schemaIsUpToDate() throws IOException {

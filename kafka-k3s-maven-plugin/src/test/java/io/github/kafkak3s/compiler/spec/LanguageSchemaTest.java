@@ -19,7 +19,7 @@ import org.junit.jupiter.api.DynamicTest;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestFactory;
 
-/** The JSON Schema says what the reader says, as far as a schema can. */
+/** Tests that the JSON Schema agrees with the parser, within the limits of JSON Schema. */
 class LanguageSchemaTest {
   private static final SchemaRegistry REGISTRY =
       SchemaRegistry.withDefaultDialect(SpecificationVersion.DRAFT_7);
@@ -64,8 +64,7 @@ class LanguageSchemaTest {
   }
 
   private List<String> problems(Path directory) throws IOException {
-    // The validator's own YAML reader knows neither merge keys nor True; the schema has no part in
-    // it.
+    // The validator's YAML parser supports neither merge keys nor capitalized booleans.
     String text = Files.readString(directory.resolve("kafka.yaml"))
         .replaceAll("<<: \\*zone, ", "roles: [broker], replicas: 1, storage: {size: 1Gi}, ")
         .replaceAll(": (True|False)", ": false");

@@ -18,19 +18,19 @@ import java.util.TreeSet;
 import java.util.stream.Collectors;
 import org.junit.jupiter.api.Test;
 
-/** What the API server says to requests where a cluster has a ValidatingAdmissionPolicy. */
+/** Tests which requests the generated ValidatingAdmissionPolicy allows and denies. */
 class AdmissionPolicyTest {
   private static final Path GROUP = CaseFiles.group("admission");
   private static final String ALLOWED = "allowed";
 
-  /** A pool of brokers that is added to a running cluster. */
+  /** A change that adds a broker pool to a running cluster. */
   private static final TransitionCase POOL = TransitionCase.of("adds-a-pool").withPolicy();
 
   private final ApiServer server = new ApiServer();
 
   /**
-   * Every change of {@code transitions}, and the commit that reverts it: one that removes pods is
-   * rejected for each object, and listed; any other one for none.
+   * Applies and reverts every {@code transitions} case. Only changes that remove pods may be
+   * rejected.
    */
   @Test
   void changesOfKafkaYaml() throws Exception {
@@ -68,7 +68,7 @@ class AdmissionPolicyTest {
     }
   }
 
-  /** What users type, and what they read. */
+  /** Checks the policy's response to common kubectl commands. */
   @Test
   void commands() throws Exception {
     TransitionCase growth = TransitionCase.of("grows-to-three").withPolicy();
@@ -135,7 +135,7 @@ class AdmissionPolicyTest {
 
   private static Map<String, Object> scale(long replicas) {
     Map<String, Object> scale = object("autoscaling/v1", "Scale", "kafka", "kafka");
-    // The API server leaves out a zero.
+    // The API server omits zero replicas.
     scale.put("spec", replicas == 0 ? Map.of() : Map.of("replicas", replicas));
     scale.put("status", Map.of("selector", "kafka-k3s/cluster=kafka,kafka-k3s/pool=kafka"));
     return scale;
@@ -186,8 +186,8 @@ class AdmissionPolicyTest {
   }
 
   /**
-   * Argo CD applies what the API server admits of a commit, so a reverted growth rolls the policy
-   * back. What the growth has added is protected all the same.
+   * Argo CD applies the admitted parts of a commit, so reverting a scale-up also rolls back the
+   * policy. The added pool must stay protected.
    */
   @Test
   void aPolicyThatWasRolledBackProtectsNewerPools() throws Exception {
@@ -205,7 +205,7 @@ class AdmissionPolicyTest {
     assertFalse(decisions.containsValue(ALLOWED), decisions.toString());
   }
 
-  /** The commit that removes a pool brings the policy that admits its deletion. */
+  /** The commit that removes a pool includes a policy that allows the deletion. */
   @Test
   void anAcceptedRemovalCanBePruned() throws Exception {
     Bundle grown = POOL.next().get(0);
@@ -224,8 +224,8 @@ class AdmissionPolicyTest {
   }
 
   /**
-   * {@code kubectl delete -k}, typed twice: no policy can protect a policy, but it stays until its
-   * finalizers go, and the API server asks it until then.
+   * A policy cannot protect itself from {@code kubectl delete -k}, but its finalizer keeps it in
+   * effect.
    */
   @Test
   void staysWhenEverythingIsDeleted() throws Exception {
@@ -250,7 +250,10 @@ class AdmissionPolicyTest {
     return object;
   }
 
-  /** A revert of the next growth brings the annotation back, which accepts nothing any more. */
+  /**
+   * Reverting a later scale-up restores the old annotation, which must not accept the removal
+   * again.
+   */
   @Test
   void anAcceptedRemovalPassesOnce() throws Exception {
     TransitionCase growth = TransitionCase.of("grows-to-five").withPolicy();
@@ -279,7 +282,7 @@ class AdmissionPolicyTest {
         allowed);
   }
 
-  /** Names of objects without a namespace must not clash, nor one policy speak for another. */
+  /** Cluster-scoped policy names must be unique per Kafka cluster. */
   @Test
   void clustersBesideEachOther() throws IOException {
     Set<String> names = new TreeSet<>();

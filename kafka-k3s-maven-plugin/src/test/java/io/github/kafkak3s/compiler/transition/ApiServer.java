@@ -23,24 +23,23 @@ import java.util.TreeMap;
 import java.util.stream.Collectors;
 
 /**
- * The API server as far as ValidatingAdmissionPolicies go: collects requests, each to a server with
- * some bundles, and decides all of them at once by {@code src/lab/cel}. The system property
- * {@code kafka-k3s.admission} names another program that does the same, which
- * {@code src/lab/admission/build} makes of the API server's own code.
+ * Simulates the API server's admission control. Collects requests and evaluates them in one batch
+ * with {@code src/lab/cel}. The system property {@code kafka-k3s.admission} selects an alternative
+ * evaluator, which {@code src/lab/admission/build} builds from the API server's code.
  */
 final class ApiServer {
   private static final Path PROGRAM = CaseFiles.repository().resolve("src/lab/cel/Admission.java");
 
   private final List<Map<String, Object>> inputs = new ArrayList<>();
 
-  /** Lets the following requests go to a server that has the objects of bundles. */
+  /** Sets the bundles that are installed for the following requests. */
   void has(List<Bundle> bundles) {
     List<Map<String, Object>> all = new ArrayList<>();
     bundles.forEach(bundle -> all.addAll(objects(bundle).values()));
     has(all, ofKind(all, "Namespace"));
   }
 
-  /** Does the same, with a namespace in another state. */
+  /** Installs the first bundle for the following requests, with the given Namespace object. */
   void has(List<Bundle> bundles, Map<String, Object> namespace) {
     has(List.copyOf(objects(bundles.get(0)).values()), List.of(namespace));
   }
@@ -58,23 +57,23 @@ final class ApiServer {
     return objects.stream().filter(object -> object.get("kind").equals(kind)).toList();
   }
 
-  /** Applies a bundle in place of another one: every object that both have is updated. */
+  /** Adds an update request for every object that is in both bundles. */
   void apply(String name, Bundle before, Bundle after) {
     Map<String, Map<String, Object>> old = objects(before);
     objects(after).forEach((id, object) -> {
-      // The API server asks no policy about policies.
+      // Admission policies do not apply to policies or bindings.
       if (old.containsKey(id) && !id.startsWith("ValidatingAdmission")) {
         update(name + ", " + object.get("kind"), old.get(id), object);
       }
     });
   }
 
-  /** Updates an object. */
+  /** Adds an update request. */
   void update(String name, Map<String, Object> old, Map<String, Object> object) {
     request(name, "UPDATE", "", old, object, Map.of());
   }
 
-  /** Deletes an object. */
+  /** Adds a delete request. */
   void delete(String name, Map<String, Object> old) {
     request(name, "DELETE", "", old, null, Map.of());
   }
@@ -83,8 +82,8 @@ final class ApiServer {
    * Adds a request.
    *
    * @param sub the subresource; empty for none
-   * @param old the object that is there
-   * @param object the new one; null for a deletion
+   * @param old the existing object
+   * @param object the new object; null for a deletion
    */
   void request(
       String name,
@@ -132,7 +131,7 @@ final class ApiServer {
         YamlReader.readAll(file, text, YamlLimits.MANIFESTS, new Findings()).forEach(node -> {
           @SuppressWarnings("unchecked")
           Map<String, Object> object = (Map<String, Object>) YamlTrees.of(node);
-          // Most of the text, at which no policy looks.
+          // Drop the large fields that no policy reads.
           object.keySet().removeAll(List.of("data", "binaryData"));
           if (object.get("spec") instanceof Map<?, ?> spec) {
             spec.remove("template");
@@ -144,7 +143,7 @@ final class ApiServer {
     return objects;
   }
 
-  /** Returns what the server says by the name of the request, in order. */
+  /** Evaluates all requests and returns the decisions by request name, in order. */
   Map<String, String> decide() throws IOException, InterruptedException {
     Path directory = Files.createDirectories(CaseFiles.own("admission"));
     Path input = Files.writeString(directory.resolve("requests.json"), JsonWriter.write(inputs));

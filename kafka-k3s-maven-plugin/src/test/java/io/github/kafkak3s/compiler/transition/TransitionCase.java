@@ -20,10 +20,10 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
- * A change of kafka.yaml, {@code transitions/<name>.txt}. Its parts, with {@code ---} between them:
- * how the file differs from {@link #SMALLEST} while its bundle is committed, how it is changed then
- * (both as {@link LineEdits}), and what {@code generate} says. It may name other files that stand
- * there.
+ * A kafka.yaml change from {@code transitions/<name>.txt}. The file has three parts separated by
+ * {@code ---}: {@link LineEdits} that turn {@link #SMALLEST} into the committed version, edits for
+ * the new version, and the expected {@code generate} output. A case can refer to other files in
+ * that directory.
  */
 record TransitionCase(Path file, List<String> before, List<String> after, String smallest) {
   private static final Path GROUP = CaseFiles.group("transitions");
@@ -40,7 +40,7 @@ record TransitionCase(Path file, List<String> before, List<String> after, String
 
   private static final String END = "---\n";
 
-  /** Returns all, sorted by name. */
+  /** Returns all cases, sorted by name. */
   static List<TransitionCase> all() throws IOException {
     try (Stream<Path> files = Files.list(GROUP)) {
       return files
@@ -69,22 +69,22 @@ record TransitionCase(Path file, List<String> before, List<String> after, String
     return file.getFileName().toString().replace(".txt", "");
   }
 
-  /** Fails where something else is said than the file expects. */
+  /** Compares the output with the expected part of the file. */
   void check(String said) throws IOException {
     Golden.check(file, text(before) + END + text(after) + END + said);
   }
 
-  /** Returns the bundles that are committed. */
+  /** Returns the bundles before the change. */
   List<Bundle> committed() throws IOException {
     return compile("before.yaml", LineEdits.apply(smallest, before), List.of());
   }
 
-  /** Returns the bundles that are to take their place. */
+  /** Returns the bundles after the change. */
   List<Bundle> next() throws IOException {
     return next(committed());
   }
 
-  /** Returns those that are to take the place of others. */
+  /** Returns the bundles after the change, compiled against the given committed bundles. */
   List<Bundle> next(List<Bundle> committed) throws IOException {
     return compile(
         "after.yaml", LineEdits.apply(LineEdits.apply(smallest, before), after), committed);
@@ -95,17 +95,17 @@ record TransitionCase(Path file, List<String> before, List<String> after, String
     return accepted("");
   }
 
-  /** Returns the same where the user accepts rules, separated by blanks. */
+  /** Returns the bundles of a revert that accepts the given space-separated rule ids. */
   List<Bundle> accepted(String rules) throws IOException {
     return compile("before.yaml", LineEdits.apply(smallest, before), next(), rules);
   }
 
-  /** Returns the same change of a cluster that the API server protects. */
+  /** Returns this case with the admission policy enabled. */
   TransitionCase withPolicy() {
     return with("  version:", "  validatingAdmissionPolicy: true\n  version:");
   }
 
-  /** Returns the same change of another cluster. */
+  /** Returns this case with different cluster metadata. */
   TransitionCase named(String metadata) {
     return with("{name: kafka}", metadata);
   }

@@ -25,7 +25,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** What changes of a committed bundle are refused, and what they leave to do by hand. */
+/** Tests which changes to a committed bundle are rejected and which manual steps they need. */
 class TransitionsTest {
   @TestFactory
   Stream<DynamicTest> transitions() throws IOException {
@@ -54,7 +54,7 @@ class TransitionsTest {
     change.check(said);
 
     Set<String> all = Set.copyOf(TransitionRules.ids());
-    assertEquals(List.of(), refused(output, after, all), "every change is accepted by its name");
+    assertEquals(List.of(), refused(output, after, all), "every change can be accepted by rule id");
   }
 
   @Test
@@ -174,7 +174,7 @@ class TransitionsTest {
             + "remove-controller --controller-id $id --controller-directory-id $(" + tool
             + "describe --replication | awk \"\\$1 == $id {print \\$2}\"); done",
         steps.get(0).command());
-    // While two of five voters are gone, no other may restart.
+    // No restart step: with two of five voters removed, no other controller may restart.
     assertEquals(
         List.of(TransitionRules.QUORUM_CHANGE, TransitionRules.BROKER_REMOVED),
         steps.stream().map(ManualStep::rule).toList());
@@ -193,7 +193,7 @@ class TransitionsTest {
         refused.help());
   }
 
-  /** Deleting a claim loses its records; a Secret that pods need would be missing. */
+  /** Deleting a PVC would lose its records, and deleting a Secret in use would break pods. */
   @Test
   void whatLeavesABundleIsDeletedButForDataAndSecretsInUse(@TempDir Path output)
       throws IOException {
@@ -215,7 +215,7 @@ class TransitionsTest {
         .added();
   }
 
-  /** As where the cluster was stopped in Git. */
+  /** A stopped cluster is committed with zero replicas. */
   @Test
   void aCommittedStatefulSetMayHaveNoPods(@TempDir Path output) throws IOException {
     TransitionCase change = TransitionCase.of("grows-with-tls-at-once");

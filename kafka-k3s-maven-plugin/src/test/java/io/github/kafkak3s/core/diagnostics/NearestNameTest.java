@@ -92,7 +92,7 @@ class NearestNameTest {
     assertEquals(Optional.empty(), NearestName.of("x".repeat(1_000_000), FIELDS));
   }
 
-  /** Against the definition by recursion: optimal string alignment. */
+  /** Compares with a recursive reference implementation of optimal string alignment distance. */
   @Property(tries = 500)
   void whatIsFoundIsNearest(
       @ForAll @CharRange(from = 'a', to = 'c') @StringLength(min = 1, max = 6) String written,

@@ -44,9 +44,9 @@ class RuleTableTest {
         "# KK9999 a\n",
         "KK9999-a.md needs a head with summary, severity and impact",
         "---\nsummary: x\nseverity: fatal\nimpact: other\n---\n",
-        "KK9999-a.md has \"fatal\", which is no Severity",
+        "KK9999-a.md has \"fatal\", which is not a valid Severity",
         "---\nsummary: x\nseverity: error\nimpact: pain\n---\n",
-        "KK9999-a.md has \"pain\", which is no Impact");
+        "KK9999-a.md has \"pain\", which is not a valid Impact");
     faults.forEach((page, fault) -> assertEquals(
         fault,
         assertThrows(IllegalArgumentException.class, () -> RuleTable.read("KK9999-a.md", page))

@@ -10,7 +10,7 @@ import java.util.LinkedHashMap;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
 
-/** One client, as each library reads it. */
+/** Tests the client config formats for librdkafka and Spring Boot. */
 class ClientOptionsTest {
   private static ClientOptions of(String... namesAndValues) {
     Map<String, String> options = new LinkedHashMap<>();
@@ -102,7 +102,7 @@ class ClientOptionsTest {
 
   private static final String SECRET = "\"${env:OAUTH_CLIENT_SECRET}\"";
 
-  /** For Spring, {@code ${env:X}} is the text X if there is no property env. */
+  /** Spring reads {@code ${env:X}} as the property {@code env} with the default X. */
   @Test
   void springReadsTheSecretFromTheSameVariable() {
     ClientOptions token = of(
@@ -114,7 +114,7 @@ class ClientOptionsTest {
     assertEquals("$5 ${env:b-c}", spring.get("spring.kafka.properties.a"));
   }
 
-  /** OpenSSL reads no certificate in one line, as a login module has it. */
+  /** OpenSSL cannot read the single-line PEM that a JAAS config holds. */
   @Test
   void librdkafkaGetsTheProvidersAuthorityInLines() throws Exception {
     String pem = Identity.pem(Authority.ofTests(KeyKind.RSA).certificate())

@@ -16,10 +16,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 class ClusterIdsTest {
-  /**
-   * Computed apart from this code, by a script in another language; the last three are hashed
-   * again.
-   */
+  /** The expected ids come from an independent script and include cases that need rehashing. */
   @ParameterizedTest
   @CsvSource({
     "kafka, kafka, '', Kw9wtwHfvLxO-10ea_EaKQ",

@@ -27,11 +27,11 @@ class JaasTextTest {
 
   @Test
   void semicolonsAreMissingWhereTheyShouldStand() {
-    String last = "a semicolon behind the last option";
+    String last = "a semicolon after the last option";
     assertEquals(Optional.of(new Fault(2, last)), fault("A { a.B required\n c=\"d\"\n};"));
     assertEquals(Optional.of(new Fault(1, last)), fault("A { a.B required\n a.C required; };"));
     assertEquals(
-        Optional.of(new Fault(2, "a semicolon behind the closing brace")),
+        Optional.of(new Fault(2, "a semicolon after the closing brace")),
         fault("A { a.B required;\n}\nC { a.B required; };"));
   }
 

@@ -70,7 +70,7 @@ class KafkaImageTest {
         List.of(image.user(tag).orElse(""), image.java(tag), image.shell(tag)));
   }
 
-  /** A misspelt key would silently be a fact that is missing. */
+  /** A misspelled key in images.txt would otherwise be ignored silently. */
   @Test
   void readsEveryRowOfItsTable() throws IOException {
     String source =

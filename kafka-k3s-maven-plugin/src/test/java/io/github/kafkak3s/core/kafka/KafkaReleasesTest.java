@@ -13,7 +13,10 @@ import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 class KafkaReleasesTest {
-  /** Returns the last known release of a line; the last of all where it is empty. */
+  /**
+   * Returns the latest known patch of a minor version, or the latest release if {@code line} is
+   * empty.
+   */
   private static KafkaRelease last(String line) {
     return KafkaReleases.all().stream()
         .filter(release -> line.isEmpty() || release.line().equals(line))

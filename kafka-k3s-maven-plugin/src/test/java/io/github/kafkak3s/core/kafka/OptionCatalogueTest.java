@@ -42,8 +42,8 @@ class OptionCatalogueTest {
   }
 
   /**
-   * A default that the rules refuse would be a rule misread; Kafka checks its defaults as it
-   * defines them.
+   * Kafka validates its own defaults, so a rejected default means that a constraint was extracted
+   * incorrectly.
    */
   @Test
   void acceptsEveryDefault() {

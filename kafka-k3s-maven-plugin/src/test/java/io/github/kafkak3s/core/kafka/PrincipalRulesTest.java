@@ -31,7 +31,7 @@ class PrincipalRulesTest {
         "RULE:^OU=(.*?),.*$/$1/L,RULE:^CN=kafka-(.*)$/$1/");
   }
 
-  /** Kafka's own reading is what counts. */
+  /** Compares with Kafka's own SslPrincipalMapper. */
   @ParameterizedTest
   @MethodSource("rules")
   void namesAreThoseThatKafkaMakes(String rules) {
@@ -75,7 +75,7 @@ class PrincipalRulesTest {
         subjectOf("RULE:^CN=(.*?),OU=(.*?),O=(.*?),C=(.*?)$/$2/", "kafka"));
     assertEquals("CN=node-kafka", subjectOf("RULE:^CN=node-(.*)$/$1/", "kafka"));
     assertEquals("CN=kafka,O=Example", subjectOf("DEFAULT", "CN=kafka,O=Example"));
-    // Kafka compares texts, and writes no blank behind a comma.
+    // Kafka compares strings, and formats subjects without a space after the comma.
     assertEquals("none", subjectOf("DEFAULT", "CN=kafka, O=Example"));
     assertEquals("none", subjectOf("DEFAULT", "kafka"));
     assertEquals("none", subjectOf("RULE:^CN=(.*?)$/$1/U", "kafka"));
@@ -87,7 +87,7 @@ class PrincipalRulesTest {
     assertEquals("CN=kafka", rules.subjectWith("kafka").orElseThrow().getName());
   }
 
-  /** Such a pattern takes longer than anybody has; a match of it counts as none. */
+  /** A pattern with catastrophic backtracking is aborted and treated as not matching. */
   @Test
   void patternWithoutAnEndEnds() {
     PrincipalRules rules = new PrincipalRules("RULE:^CN=(([a-z]+)*)*!$/$1/");

@@ -15,7 +15,10 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** Only {@code core.kafka} decides by the number of a release; messages may name one. */
+/**
+ * Tests that only {@code core.kafka} compares Kafka version numbers. Messages may still mention
+ * versions.
+ */
 class ReleaseNumbersTest {
   private static final Path MAIN = Path.of("src/main/java/io/github/kafkak3s");
 
@@ -34,7 +37,7 @@ class ReleaseNumbersTest {
         }
       }
     }
-    assertEquals(List.of(), found, "add a KafkaReleases.Threshold, and ask release.has(…)");
+    assertEquals(List.of(), found, "add a KafkaReleases.Threshold, and call release.has(…)");
   }
 
   @ParameterizedTest
@@ -55,7 +58,10 @@ class ReleaseNumbersTest {
     assertFalse(hasRelease("\"upgrade to Kafka 4.1 or later\""));
   }
 
-  /** Maven's class compares the versions of Maven plugins. */
+  /**
+   * Returns whether a line contains a Kafka version literal. ComparableVersion is exempt because it
+   * compares Maven plugin versions.
+   */
   private static boolean hasRelease(String line) {
     return NUMBER.matcher(line).find() && !line.contains("ComparableVersion");
   }

@@ -15,7 +15,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/** The operations of RFC 6902, each of the situations in its appendix and in its text. */
+/** Tests the JSON Patch operations with the examples and edge cases from RFC 6902. */
 class JsonPatchTest {
   @ParameterizedTest
   @CsvSource(
@@ -82,7 +82,7 @@ class JsonPatchTest {
         "{a: 1}      | {op: add, path: /b/c, value: 1}           | there is no /b",
         "{spec: {}}  | {op: add, path: /spce/x, value: 1}        | did you mean \"spec\"?",
         "{a: x}      | {op: add, path: /a/b, value: 1}           | /a is \"x\", neither a map nor a list",
-        "{a: [x]}    | {op: add, path: /a/2, value: y}           | there is no /a/2; the list ends before",
+        "{a: [x]}    | {op: add, path: /a/2, value: y}           | there is no /a/2; the list is shorter",
         "{a: [x]}    | {op: add, path: /a/00, value: y}          | \"00\" is not an index",
         "{a: [x]}    | {op: add, path: /a/-1, value: y}          | \"-1\" is not an index",
         "{a: [x]}    | {op: add, path: /a/1e0, value: y}         | \"1e0\" is not an index",
@@ -142,7 +142,7 @@ class JsonPatchTest {
     });
   }
 
-  /** Whatever a pointer says: either the operation applies or it is refused in words. */
+  /** Any pointer must either apply or fail with a descriptive message. */
   @Property
   void noPointerMakesItThrowAnythingElse(
       @ForAll("kinds") String kind,
@@ -157,7 +157,6 @@ class JsonPatchTest {
     }
   }
 
-  /** What an add has put somewhere, a remove takes away again, and the document is as before. */
   @Property
   void removeUndoesAdd(@ForAll("insertions") String path) throws JsonPatch.Failure {
     YamlNode document = node("{a: [1, {b: x}, []], c: {}}");

@@ -20,23 +20,20 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /**
- * What Kustomize, a reader of another family, makes of our texts; runs where kubectl is on the
- * PATH.
+ * Tests that Kustomize, which uses a different YAML parser, reads the written strings unchanged.
+ * Skipped if kubectl is not on the PATH.
  */
 class KustomizeReadsTest {
-  /**
-   * Kustomize 5.5 to 5.8 writes these so that it cannot read them itself, however they were written
-   * for it.
-   */
+  /** Characters that Kustomize 5.5 to 5.8 cannot round-trip, however they are escaped. */
   private static final Pattern BEYOND_KUSTOMIZE = Pattern.compile("[\u007F-\u009F\uFFFE\uFFFF]");
 
-  /** The core schema of YAML 1.2, with the integers of go-yaml. */
+  /** Matches non-string scalars in the YAML 1.2 core schema, plus go-yaml's integers. */
   private static final Pattern NOT_A_TEXT = Pattern.compile(
       "|~|null|Null|NULL|true|True|TRUE|false|False|FALSE|0x[0-9a-fA-F]+|0o[0-7]+|0b[01]+"
           + "|[-+]?(\\.[0-9]+|[0-9][0-9_]*(\\.[0-9]*)?)([eE][-+]?[0-9]{1,2})?"
           + "|[-+]?\\.(inf|Inf|INF)|\\.(nan|NaN|NAN)");
 
-  /** Nor does it keep keys past the 1,024 bytes of a simple key, nor the key {@code "<<"}. */
+  /** Kustomize cannot round-trip keys longer than 1,024 bytes, or the key {@code "<<"}. */
   private static final int LONGEST_KEY = 300;
 
   @TempDir
@@ -56,10 +53,7 @@ class KustomizeReadsTest {
     assertEquals(normal(expected), normal(kustomized()));
   }
 
-  /**
-   * One text for each data key, environment variable and annotation; Kustomize has no opinion on
-   * any of them.
-   */
+  /** Builds an object that uses each test string in data, list items, annotations and keys. */
   private static Map<String, Object> configMap() {
     Set<String> texts = new LinkedHashSet<>(NastyTexts.ALL);
     Random random = new Random(42);
@@ -72,7 +66,7 @@ class KustomizeReadsTest {
     List<Object> list = new ArrayList<>();
     for (String text : texts) {
       data.put("key-" + data.size(), text);
-      if (!(text.startsWith("\t") && text.contains("\n"))) { // the same again, in annotations only
+      if (!(text.startsWith("\t") && text.contains("\n"))) { // Kustomize mangles these in annotations
         annotations.put("example.org/" + annotations.size(), text);
       }
       list.add(Map.of("name", text, "value", text));
@@ -124,7 +118,7 @@ class KustomizeReadsTest {
     Files.writeString(directory.resolve(name), text);
   }
 
-  /** Kustomize sorts keys. A text that it took for a number, say, it writes as a plain one. */
+  /** Sorts keys as Kustomize does, and marks scalars that are no longer strings. */
   private static Object normal(Object tree) {
     if (tree instanceof Map<?, ?> map) {
       Map<String, Object> sorted = new TreeMap<>();

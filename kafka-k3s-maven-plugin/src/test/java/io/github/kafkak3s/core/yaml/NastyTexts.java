@@ -7,9 +7,9 @@ import java.util.Random;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 
-/** Texts that some reader of YAML takes for something else, or that some writer mangles. */
+/** Strings that some YAML parsers misread or some writers mangle. */
 final class NastyTexts {
-  /** Fixed ones, each distinct. */
+  /** The fixed test strings, without duplicates. */
   static final List<String> ALL = all();
 
   private static final List<String> SOUP = List.of(
@@ -81,8 +81,8 @@ final class NastyTexts {
   private NastyTexts() {}
 
   /**
-   * A generated one: a fixed one, a mixture of what matters to YAML, what looks like a number, or
-   * any text.
+   * Returns a random string: a fixed test string, a mix of YAML indicators, a number-like string or
+   * arbitrary text.
    */
   static String any(Random random) {
     return switch (random.nextInt(6)) {

@@ -78,7 +78,7 @@ class YamlReaderTest {
     assertPlace(18, 9, "/spec/list/2/1", nested.items().get(1).place());
     YamlList flow = (YamlList) ((YamlMap) list.items().get(1)).get("d").orElseThrow();
     assertPlace(16, 21, "/spec/list/1/d/1", flow.items().get(1).place());
-    // What a merge key or an alias brings stands where it is written.
+    // Values from a merge key or alias keep the location of their anchor.
     assertPlace(
         7,
         26,
@@ -187,7 +187,7 @@ class YamlReaderTest {
     assertTrue(finding.message().startsWith(expected), finding.message());
   }
 
-  /** As kubectl 1.32 reads them. */
+  /** The expected values match kubectl 1.32. */
   @ParameterizedTest
   @CsvSource(
       delimiter = '|',
@@ -224,7 +224,7 @@ class YamlReaderTest {
           "the character U+%04X is not allowed in YAML".formatted((int) character.charAt(0)),
           finding.message());
     }
-    // Beyond the part that the parser reads first.
+    // Also check a character beyond the parser's first buffer.
     Finding far = onlyFault("a: 1\n".replace("1", "x".repeat(2_000)) + "b: \0\n");
     assertEquals("f:2:4", far.place().toString());
   }
@@ -345,12 +345,15 @@ class YamlReaderTest {
             .toList());
   }
 
-  /** Whatever its style: to SnakeYAML {@code ! ~} is nothing, to kubectl it is text. */
+  /**
+   * Ignores the scalar style, because SnakeYAML reads {@code ! ~} as null and kubectl reads it as a
+   * string.
+   */
   private static boolean isNull(String text) {
     return List.of("", "~", "null", "Null", "NULL").contains(text);
   }
 
-  /** The seed with some characters, pieces or lines changed, added, doubled or left out. */
+  /** Generates random mutations of the seed document. */
   @Provide
   Arbitrary<String> texts() {
     return Arbitraries.randomValue(YamlReaderTest::mutated);
@@ -371,7 +374,7 @@ class YamlReaderTest {
         default -> text.replace(from, to, NastyTexts.any(random));
       }
     }
-    // A cut through a pair leaves half a character, which no decoded text has.
+    // Drop unpaired surrogates left by mutation, which decoded text never contains.
     return text.toString()
         .codePoints()
         .filter(c -> c < 0xD800 || c > 0xDFFF)
@@ -436,7 +439,7 @@ class YamlReaderTest {
         && scalar.getValue().equals("<<");
   }
 
-  @SuppressWarnings("unchecked") // a mapping's shape is a map
+  @SuppressWarnings("unchecked") // shape() returns a map for a mapping node
   private static void merge(Node source, Map<String, Object> into) {
     if (source instanceof SequenceNode list) {
       list.getValue().forEach(item -> merge(item, into));
@@ -445,7 +448,7 @@ class YamlReaderTest {
     }
   }
 
-  /** SnakeYAML quotes the character that it stumbles over. */
+  /** SnakeYAML's error messages quote the offending character. */
   @Test
   void messagesHoldNoControlCharacter() {
     for (int c = 0; c < 0x100; c++) {

@@ -132,14 +132,14 @@ class YamlSourceTest {
     Optional<String> text = YamlSource.decode(bytes, "f", found);
     assertEquals(text.isPresent() ? 0 : 1, found.sorted().size());
     text.ifPresent(decoded -> {
-      // Without a mark of its own, the rest may still begin with one.
+      // The random bytes may themselves start with a byte order mark.
       Mark first = mark == Mark.NONE ? Mark.of(rest) : mark;
       byte[] again = decoded.getBytes(first.charset);
       assertArrayEquals(Arrays.copyOfRange(bytes, first.bytes.length, bytes.length), again);
     });
   }
 
-  /** The byte order marks that say how a file is written. */
+  /** The supported byte order marks. */
   private enum Mark {
     NONE(StandardCharsets.UTF_8, ""),
     UTF_8(StandardCharsets.UTF_8, "\uFEFF"),

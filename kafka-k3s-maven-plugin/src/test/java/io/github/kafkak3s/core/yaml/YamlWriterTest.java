@@ -333,8 +333,7 @@ class YamlWriterTest {
   }
 
   /**
-   * The default resolver of YAML 1.1: everything that is not quoted and looks like something else
-   * becomes that.
+   * Parses with SnakeYAML's YAML 1.1 resolver, which converts unquoted scalars to implicit types.
    */
   private static Object load(String text) {
     LoaderOptions options = new LoaderOptions();
@@ -356,7 +355,7 @@ class YamlWriterTest {
     return map;
   }
 
-  /** Texts with a mark whether they stood plain, so that a number and its text differ. */
+  /** Converts a tree or node to nested strings for comparison. */
   private static Object plain(Object tree) {
     if (tree instanceof Map<?, ?> map) {
       Map<Object, Object> result = new LinkedHashMap<>();
