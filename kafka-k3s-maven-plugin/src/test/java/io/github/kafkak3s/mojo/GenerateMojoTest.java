@@ -23,7 +23,9 @@ import org.apache.maven.plugin.logging.Log;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** What the goal {@code generate} says where a file was changed since, or is one of several. */
+/**
+ * Tests the messages of {@code generate} when kafka.yaml changes or shares its output directory.
+ */
 @MojoTest
 @Basedir("src/test/resources/goals")
 class GenerateMojoTest {
@@ -65,7 +67,7 @@ class GenerateMojoTest {
     generate(generate, "a", secured.replace(", more: {}", ""));
     verify(log, never()).warn(startsWith("- if the cluster runs"));
     generate(generate, "a", secured);
-    verify(log).warn("- if the cluster runs, first fetch the Secrets that it has");
+    verify(log).warn("- if the cluster runs, first fetch its Secrets");
     verify(log)
         .warn(
             startsWith("  kubectl -n a get secret --ignore-not-found -o yaml a-ca a-tls a-user-more"
@@ -108,7 +110,7 @@ class GenerateMojoTest {
     String bundle = generate.module().paths().shown(directory.resolve("deploy")) + "/shop";
     assertTrue(
         message.endsWith("\nIf " + bundle
-            + " was never applied to a cluster, restore the version that was from Git,"
+            + " was never applied to a cluster, restore the last applied version from Git,"
             + " or delete it, and run generate again"),
         message);
   }

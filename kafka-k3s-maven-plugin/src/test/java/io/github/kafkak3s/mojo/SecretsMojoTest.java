@@ -26,7 +26,7 @@ import org.apache.maven.plugin.logging.Log;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** What the goal {@code secrets} says. */
+/** Tests the output of the {@code secrets} goal. */
 @MojoTest
 @Basedir("src/test/resources/goals")
 class SecretsMojoTest {
@@ -83,18 +83,18 @@ class SecretsMojoTest {
         message);
   }
 
-  /** The files are on this computer, and the cluster has lost its Secrets. */
+  /** The Secret files exist locally, but the cluster has lost its Secrets. */
   @Test
   @InjectMojo(goal = "secrets", pom = "pom.xml")
   void printsTheWayBackAfterADeletedNamespace(SecretsMojo secrets) throws Exception {
     String directory = directory(secrets);
-    String back = "To create all that the cluster lacks, as after its namespace was deleted:"
+    String back = "To create all missing Secrets, for example after the namespace was deleted:"
         + " kubectl create -f " + directory;
     secrets.execute();
     verify(log, never()).info(back);
     secrets.execute();
     verify(log).info(back);
-    // A user that is new since then.
+    // Simulate a user that was added later.
     Files.delete(temporary.resolve("orders/orders-user-shop.yaml"));
     secrets.execute();
     verify(log, times(2)).info(back);
@@ -126,7 +126,7 @@ class SecretsMojoTest {
     MojoExtension.setVariableValueToObject(secrets, "newSecrets", true);
     secrets.execute();
     String again = assertThrows(MojoFailureException.class, secrets::execute).getMessage();
-    assertTrue(again.endsWith("it has some already. Move them away to make new ones"), again);
+    assertTrue(again.endsWith("it already has Secrets. Move them away to create new ones"), again);
   }
 
   @Test

@@ -15,7 +15,10 @@ import io.github.kafkak3s.manifests.ManifestModel;
 import java.util.List;
 import java.util.Optional;
 
-/** KK3508: checks the guarantees of kafka.yaml against the proof of what the cluster survives. */
+/**
+ * KK3508: checks the guarantees in kafka.yaml against the failures that the cluster is proven to
+ * survive.
+ */
 public final class GuaranteeBroken implements LintRule {
   @Override
   public void check(ManifestModel bundle, Reporter reporter) {
@@ -31,7 +34,7 @@ public final class GuaranteeBroken implements LintRule {
   }
 
   private static void check(Guarantee guarantee, Proof proof, Reporter reporter) {
-    // Without a failure it does not matter what fails together.
+    // If no failure has to be tolerated, the failure domain is irrelevant.
     Failure failure = guarantee.failures() == 0
         ? Failure.POD
         : guarantee.domain() == Domain.NODE ? Failure.NODE : Failure.ZONE;
@@ -96,7 +99,7 @@ public final class GuaranteeBroken implements LintRule {
       int needed = 2 * failures + 1;
       return proof.controllers() < needed
           ? "run %s controllers, each on its own %s".formatted(needed, domain)
-          : "spread the controllers over at least %s %ss, as many in each"
+          : "spread the controllers over at least %s %ss, with the same number in each"
               .formatted(needed, domain);
     }
     if (cause.replicas() > proof.brokers()) {

@@ -11,7 +11,7 @@ import io.github.kafkak3s.manifests.nodes.NodeOption;
 import java.util.List;
 import java.util.Optional;
 
-/** Checks that the PLAIN user of brokers and controllers is known to their peers. */
+/** Checks that the SASL/PLAIN user of each broker and controller is known to its peers. */
 record PlaintextInterBroker(KafkaCluster cluster, Reporter reporter) {
   private static final String MECHANISM = "PLAIN";
   private static final String MODULE = "org.apache.kafka.common.security.plain.PlainLoginModule";
@@ -70,7 +70,7 @@ record PlaintextInterBroker(KafkaCluster cluster, Reporter reporter) {
                       Texts.shown(user),
                       expected == null
                           ? "which is unknown there: there is no " + Texts.shown("user_" + user)
-                          : "but its password is not that of " + Texts.shown("user_" + user)))
+                          : "but its password does not match " + Texts.shown("user_" + user)))
           .impact(peer.listener().isController() ? Impact.CANNOT_RUN : Impact.CANNOT_REPLICATE)
           .consequence(
               peer.listener().isController()
@@ -89,7 +89,10 @@ record PlaintextInterBroker(KafkaCluster cluster, Reporter reporter) {
         .filter(each -> !hasHandler && each.jaas().fault().isEmpty());
   }
 
-  /** Returns the only PLAIN login module, which has both the own user and the known users. */
+  /**
+   * Returns the PLAIN login module if there is exactly one. It defines both the node's own
+   * credentials and the users that the node accepts.
+   */
   private static Optional<Module> module(JaasSource text, PeerListener peer) {
     List<Module> modules = text.modules(peer.listener()).stream()
         .filter(module -> module.type().equals(MODULE))
