@@ -9,12 +9,13 @@ import java.util.stream.IntStream;
 /**
  * A compact line diff. Edits are applied in order, and each refers to the next matching line of the
  * old text:
+ *
  * <ul>
- * <li>{@code -line} removes a line, and {@code +line} inserts a line
- * <li>{@code =line} replaces the next line that has the same key
- * <li>a leading space keeps a line, which serves as an anchor
- * <li>{@code -… 3} removes three more lines, and {@code -…} removes all lines up to the next
- * referenced line
+ *   <li>{@code -line} removes a line, and {@code +line} inserts a line
+ *   <li>{@code =line} replaces the next line that has the same key
+ *   <li>a leading space keeps a line, which serves as an anchor
+ *   <li>{@code -… 3} removes three more lines, and {@code -…} removes all lines up to the next
+ *       referenced line
  * </ul>
  *
  * <p>A trailing {@code …} matches the rest of a line. A test expectation ({@code # expect: …})

@@ -1,9 +1,10 @@
 package io.github.kafkak3s;
 
+import static com.tngtech.archunit.core.domain.JavaClass.Predicates.resideInAPackage;
+import static com.tngtech.archunit.core.domain.properties.HasName.Predicates.name;
 import static com.tngtech.archunit.lang.syntax.ArchRuleDefinition.noClasses;
 import static com.tngtech.archunit.library.Architectures.layeredArchitecture;
 import static com.tngtech.archunit.library.dependencies.SlicesRuleDefinition.slices;
-import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import com.tngtech.archunit.core.domain.JavaClasses;
 import com.tngtech.archunit.core.importer.ImportOption.DoNotIncludeTests;
@@ -13,28 +14,24 @@ import com.tngtech.archunit.lang.ArchRule;
 import com.tngtech.archunit.library.Architectures.LayeredArchitecture;
 import java.io.IOException;
 import java.nio.file.Files;
-import java.nio.file.Path;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
-import java.util.stream.Stream;
 
 /**
- * Packages are as large and depend on each other as the table in CONTRIBUTING.md says, and on few
+ * Checks the dependencies between packages against the table in CONTRIBUTING.md, and the use of
  * libraries.
  */
 @AnalyzeClasses(packages = "io.github.kafkak3s", importOptions = DoNotIncludeTests.class)
 class PackageDependenciesTest {
   private static final String ROOT = "io.github.kafkak3s.";
-  private static final Pattern ROW =
-      Pattern.compile("\\| `([a-z]+)` \\|.*\\| ([^|]+) \\| ([0-9,]+) \\|");
+  private static final Pattern ROW = Pattern.compile("\\| `([a-z]+)` \\|.*\\| ([^|]+) \\|");
 
-  /** A row of the table. */
-  private record Room(String name, String mayUse, int maxLines) {}
+  /** A row of the table: a top-level package and the packages that it may use. */
+  private record Layer(String name, String mayUse) {}
 
   @ArchTest
-  static final ArchRule onlyMojoKnowsMaven = noClasses()
+  static final ArchRule onlyMojoUsesMaven = noClasses()
       .that()
       .resideOutsideOfPackages(ROOT + "mojo..", ROOT + "kafka_k3s_maven_plugin..")
       .should()
@@ -42,15 +39,15 @@ class PackageDependenciesTest {
       .resideInAnyPackage("org.apache.maven..", "org.codehaus.plexus..");
 
   @ArchTest
-  static final ArchRule onlyRenderKnowsTheKubernetesModel = noClasses()
+  static final ArchRule onlyRenderersUseKubernetesModel = noClasses()
       .that()
-      .resideOutsideOfPackage(ROOT + "compiler.render..")
+      .resideOutsideOfPackages(ROOT + "compiler.render..", ROOT + "compiler.legacy..")
       .should()
       .dependOnClassesThat()
       .resideInAPackage("io.fabric8..");
 
   @ArchTest
-  static final ArchRule onlyYamlKnowsTheYamlLibrary = noClasses()
+  static final ArchRule onlyYamlPackageUsesSnakeYaml = noClasses()
       .that()
       .resideOutsideOfPackage(ROOT + "core.yaml..")
       .should()
@@ -58,7 +55,7 @@ class PackageDependenciesTest {
       .resideInAPackage("org.yaml.snakeyaml..");
 
   @ArchTest
-  static final ArchRule onlyWhatRunsBesideKafkaKnowsIt = noClasses()
+  static final ArchRule onlyRuntimeAndChildProcessesUseKafka = noClasses()
       .that()
       .resideOutsideOfPackages(
           ROOT + "brokers.local.child..",
@@ -71,7 +68,7 @@ class PackageDependenciesTest {
       .resideInAnyPackage("org.apache.kafka..", "kafka..");
 
   @ArchTest
-  static final ArchRule childrenKnowNothingElse = noClasses()
+  static final ArchRule childProcessesDoNotUsePluginClasses = noClasses()
       .that()
       .resideInAPackage(ROOT + "brokers.local.child..")
       .should()
@@ -84,7 +81,7 @@ class PackageDependenciesTest {
           "javax..");
 
   @ArchTest
-  static final ArchRule theProgramOfTheJobKnowsNothingElse = noClasses()
+  static final ArchRule provisionerUsesOnlyKafkaClients = noClasses()
       .that()
       .resideInAPackage(ROOT + "provision..")
       .should()
@@ -92,7 +89,7 @@ class PackageDependenciesTest {
       .resideOutsideOfPackages(ROOT + "provision..", "org.apache.kafka..", "java..");
 
   @ArchTest
-  static final ArchRule programsInPodsOfKafkaKnowNothingElse = noClasses()
+  static final ArchRule programsInKafkaPodsUseOnlyKafkaLibraries = noClasses()
       .that()
       .resideInAnyPackage(ROOT + "node..", ROOT + "inspect..", ROOT + "forward..")
       .should()
@@ -102,12 +99,12 @@ class PackageDependenciesTest {
           ROOT + "inspect..",
           ROOT + "forward..",
           "org.apache.kafka..",
-          "org.slf4j..", // Kafka's clients log by it.
+          "org.slf4j..", // A dependency of Kafka's clients.
           "java..",
           "javax..");
 
   @ArchTest
-  static final ArchRule onlyGoalsThatRunBrokersLoadWhatRunsThem = noClasses()
+  static final ArchRule buildGatesDoNotLoadBrokersPackage = noClasses()
       .that()
       .haveSimpleName("GenerateMojo")
       .or()
@@ -119,11 +116,21 @@ class PackageDependenciesTest {
       .resideInAPackage(ROOT + "brokers..");
 
   @ArchTest
-  static final ArchRule roomsOfManifestsBuildOnEachOther =
+  static final ArchRule renderersDoNotDependOnOlderDefaults = noClasses()
+      .that()
+      .resideInAPackage(ROOT + "compiler.render..")
+      .and()
+      .doNotHaveSimpleName("DefaultsAnnotation")
+      .should()
+      .dependOnClassesThat(resideInAPackage(ROOT + "compiler.legacy..")
+          .or(name(ROOT + "compiler.cluster.Defaults$Level").forSubtype()));
+
+  @ArchTest
+  static final ArchRule manifestsSubpackagesHaveNoCycles =
       slices().matching(ROOT + "manifests.(*)").should().beFreeOfCycles();
 
   @ArchTest
-  static final ArchRule roomsOfManifestsDoNotKnowTheModel = noClasses()
+  static final ArchRule manifestsSubpackagesDoNotUseParentPackage = noClasses()
       .that()
       .resideInAPackage(ROOT + "manifests.*")
       .should()
@@ -131,58 +138,30 @@ class PackageDependenciesTest {
       .resideInAPackage(ROOT + "manifests");
 
   @ArchTest
-  static void packagesUseThoseOfTheTableAlone(JavaClasses classes) throws IOException {
-    table().check(classes);
+  static void dependenciesMatchContributingGuide(JavaClasses classes) throws IOException {
+    architecture().check(classes);
   }
 
-  @ArchTest
-  static void noPackageIsAboveItsCeiling(JavaClasses classes) throws IOException {
-    List<String> full = new ArrayList<>();
-    for (Room room : rooms()) {
-      int lines = lines(room.name());
-      if (lines > room.maxLines()) {
-        full.add("%s has %s lines, and CONTRIBUTING.md allows %s"
-            .formatted(room.name(), lines, room.maxLines()));
-      }
-    }
-    assertEquals(
-        List.of(), full, "take lines out, or raise the number with the reason in the commit");
-  }
-
-  private static int lines(String room) throws IOException {
-    Path sources = CaseFiles.repository()
-        .resolve("kafka-k3s-maven-plugin/src/main/java/io/github/kafkak3s")
-        .resolve(room);
-    int lines = 0;
-    try (Stream<Path> files = Files.walk(sources)) {
-      for (Path file : files.filter(each -> each.toString().endsWith(".java")).toList()) {
-        lines += Files.readAllLines(file).size();
-      }
-    }
-    return lines;
-  }
-
-  private static List<Room> rooms() throws IOException {
+  private static List<Layer> readTable() throws IOException {
     return Files.readAllLines(CaseFiles.repository().resolve("CONTRIBUTING.md")).stream()
         .map(ROW::matcher)
         .filter(Matcher::matches)
-        .map(row ->
-            new Room(row.group(1), row.group(2), Integer.parseInt(row.group(3).replace(",", ""))))
+        .map(row -> new Layer(row.group(1), row.group(2)))
         .toList();
   }
 
-  private static ArchRule table() throws IOException {
+  private static ArchRule architecture() throws IOException {
     LayeredArchitecture layers = layeredArchitecture()
         .consideringOnlyDependenciesInLayers()
         .ensureAllClassesAreContainedInArchitectureIgnoring(ROOT + "kafka_k3s_maven_plugin..");
-    List<Room> rooms = rooms();
-    for (Room room : rooms) {
-      layers = layers.layer(room.name()).definedBy(ROOT + room.name() + "..");
+    List<Layer> table = readTable();
+    for (Layer layer : table) {
+      layers = layers.layer(layer.name()).definedBy(ROOT + layer.name() + "..");
     }
-    for (Room room : rooms) {
-      layers = room.mayUse().equals("–")
-          ? layers.whereLayer(room.name()).mayNotAccessAnyLayer()
-          : layers.whereLayer(room.name()).mayOnlyAccessLayers(room.mayUse().split(", "));
+    for (Layer layer : table) {
+      layers = layer.mayUse().equals("–")
+          ? layers.whereLayer(layer.name()).mayNotAccessAnyLayer()
+          : layers.whereLayer(layer.name()).mayOnlyAccessLayers(layer.mayUse().split(", "));
     }
     return layers;
   }

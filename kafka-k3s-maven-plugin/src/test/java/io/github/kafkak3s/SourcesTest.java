@@ -36,7 +36,8 @@ class SourcesTest {
   }
 
   private static List<Path> sources() throws IOException {
-    try (Stream<Path> files = Files.walk(Path.of("src", "main", "java"))) {
+    try (Stream<Path> files = Stream.concat(
+        Files.walk(Path.of("src/main/java")), Files.walk(Path.of("src/runtime/java")))) {
       List<Path> sources =
           files.filter(file -> file.toString().endsWith(".java")).sorted().toList();
       assertFalse(sources.isEmpty());

@@ -1,8 +1,11 @@
 package io.github.kafkak3s.compiler;
 
 import io.github.kafkak3s.compiler.cluster.Defaults;
+import io.github.kafkak3s.compiler.cluster.Defaults.Provisioner;
 import io.github.kafkak3s.compiler.cluster.FormedQuorum;
 import io.github.kafkak3s.compiler.cluster.Pool;
+import io.github.kafkak3s.compiler.cluster.Program;
+import io.github.kafkak3s.compiler.legacy.ReleasedJars;
 import io.github.kafkak3s.compiler.render.DefaultsAnnotation;
 import io.github.kafkak3s.compiler.spec.KafkaFile;
 import io.github.kafkak3s.compiler.spec.KafkaSpec;
@@ -26,18 +29,21 @@ import java.util.TreeMap;
  * Used to find the bundle's defaults and to predict pod restarts.
  *
  * @param texts the StatefulSet manifests by file name, without the generated-file header
- * @param provisionJob the manifest of the provisioning Job; empty if the cluster has no such Job
+ * @param provisioner the manifest of the provisioner's Job or Deployment; empty if there is neither
+ * @param configMaps the manifests of the ConfigMaps of the pools and the provisioner
  * @param hasFirstPolicy see {@link Defaults#hasFirstPolicy}
  * @param quorum the KRaft quorum that the pods are configured with
  * @param accepted the breaking changes that users have accepted
  */
 record CommittedStatefulSets(
     Map<String, String> texts,
-    String provisionJob,
+    String provisioner,
+    List<String> configMaps,
     boolean hasFirstPolicy,
     FormedQuorum quorum,
     String accepted) {
   private static final String PROVISION_JOB = "-provision-job.yaml";
+  private static final String PROVISION_DEPLOYMENT = "-provision-deployment.yaml";
   private static final String STATEFUL_SET = "-statefulset.yaml";
   private static final String CONFIG_MAP = "-configmap.yaml";
   private static final String HEADER = Ownership.HEADER + "\n";
@@ -73,11 +79,15 @@ record CommittedStatefulSets(
     Map<String, String> texts = new TreeMap<>();
     List<String> configMaps = new ArrayList<>();
     String cluster = file.name();
-    String job = committed
-        .file(directory, cluster + PROVISION_JOB)
+    String provisioner = committed
+        .file(directory, cluster + PROVISION_DEPLOYMENT)
+        .or(() -> committed.file(directory, cluster + PROVISION_JOB))
         .map(CommittedStatefulSets::body)
         .orElse("");
     committed.file(directory, cluster + "-provision" + CONFIG_MAP).ifPresent(configMaps::add);
+    committed
+        .file(directory, cluster + "-provision-program" + CONFIG_MAP)
+        .ifPresent(configMaps::add);
     for (String pool : file.spec().value(KafkaSpec.NODE_POOLS).keySet()) {
       String object = Pool.objectName(cluster, pool);
       String name = object + STATEFUL_SET;
@@ -91,7 +101,8 @@ record CommittedStatefulSets(
     // Moving to another namespace creates a new cluster with a new quorum.
     return new CommittedStatefulSets(
         texts,
-        job,
+        provisioner,
+        configMaps,
         committed
             .file(directory, cluster + "-validatingadmissionpolicy.yaml")
             .filter(text -> !text.contains("\n  finalizers:\n"))
@@ -113,7 +124,19 @@ record CommittedStatefulSets(
     return texts.values().stream()
         .map(DefaultsAnnotation::read)
         .min(OLDEST_FIRST)
-        .map(defaults -> defaults.with(quorum).withFirstPolicy(hasFirstPolicy));
+        .map(defaults -> withReleasedJars(defaults.with(quorum).withFirstPolicy(hasFirstPolicy)));
+  }
+
+  private Defaults withReleasedJars(Defaults defaults) {
+    Map<Program, Program.Jar> jars = ReleasedJars.find(configMaps, defaults.level());
+    boolean wasDeployment =
+        !defaults.hasProvisionJob() || provisioner.contains("\nkind: Deployment\n");
+    if (!wasDeployment) {
+      return defaults.keeping(Provisioner.JOB, jars);
+    }
+    return defaults.keeping(
+        jars.containsKey(Program.PROVISION) ? Provisioner.INIT_CONTAINER : Provisioner.CURRENT,
+        jars);
   }
 
   /** Returns whether the compiled files add or change a StatefulSet. */
@@ -137,13 +160,9 @@ record CommittedStatefulSets(
     return true;
   }
 
-  /**
-   * Returns whether the compiled files contain a provisioning Job identical to the committed Job.
-   */
-  boolean hasProvisionJob(Map<String, String> compiled) {
-    return compiled.entrySet().stream()
-        .filter(file -> file.getKey().endsWith(PROVISION_JOB))
-        .anyMatch(file -> file.getValue().equals(provisionJob));
+  /** Returns whether the compiled files contain the committed provisioner unchanged. */
+  boolean hasSameProvisioner(Map<String, String> compiled) {
+    return compiled.containsValue(provisioner);
   }
 
   private static String namespaceOf(String text) {

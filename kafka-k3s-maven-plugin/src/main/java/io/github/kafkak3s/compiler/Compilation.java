@@ -12,16 +12,16 @@ import java.util.Map;
  *
  * @param text the content of kafka.yaml
  * @param bundles one bundle per environment, in file order; a single bundle if there are no
- * environments
+ *     environments
  * @param files the cluster definition of each bundle, by bundle directory
  * @param environments the environment names; empty if the file declares none
  * @param images the content of images.txt: the fully qualified images of all bundles, sorted, one
- * per line
+ *     per line
  * @param copies the source file of each extra manifest, by its path in the output directory, such
- * as {@code kafka/console.yaml}
+ *     as {@code kafka/console.yaml}
  * @param notes informational messages that are not findings
  * @param overlaps the reason why environments cannot share a Kubernetes cluster, by their
- * directories
+ *     directories
  */
 public record Compilation(
     String text,

@@ -15,6 +15,7 @@ import java.util.Optional;
 
 /**
  * Compiles a kafka.yaml in memory. The same input produces the same bytes on every platform.
+ *
  * <pre>
  * kafka.yaml
  *   │ KafkaFileReader   parses one cluster per environment

@@ -3,6 +3,7 @@ package io.github.kafkak3s.compiler;
 import io.github.kafkak3s.compiler.cluster.Cluster;
 import io.github.kafkak3s.compiler.cluster.Defaults;
 import io.github.kafkak3s.compiler.cluster.Retention;
+import io.github.kafkak3s.compiler.legacy.OlderDefaults;
 import io.github.kafkak3s.compiler.spec.KafkaFile;
 import io.github.kafkak3s.compiler.spec.KafkaSpec;
 import io.github.kafkak3s.compiler.transition.CommittedBundles;
@@ -15,21 +16,19 @@ import java.util.Optional;
 import java.util.Set;
 
 /**
- * Decides which {@link Defaults} a cluster is compiled with. A new one gets the newest. A committed
- * one keeps its own, so that an upgrade of the plugin alone changes no file; each part of them
- * moves on when a change of kafka.yaml touches what it is about anyway. Only a rendering shows
- * that, so a cluster that moves on is rendered again. Thread-safe.
+ * Chooses the {@link Defaults} of each cluster.
+ *
+ * <p>A new cluster gets the newest defaults. A committed cluster keeps its defaults, so that a
+ * plugin upgrade alone changes no file. Each part advances when a change of kafka.yaml affects that
+ * part anyway. Detecting this requires a rendering, so such a cluster is rendered again.
+ * Thread-safe.
  */
 final class KeptDefaults {
   private final Optional<CommittedBundles> bundles;
   private final Set<String> directories = new HashSet<>();
   private final OptionCatalogues catalogues = new OptionCatalogues();
 
-  /**
-   * Takes what is committed.
-   *
-   * @param clusters all that kafka.yaml declares
-   */
+  /** @param clusters all clusters that kafka.yaml declares */
   KeptDefaults(Optional<CommittedBundles> bundles, List<KafkaFile> clusters) {
     this.bundles = bundles;
     for (KafkaFile cluster : clusters) {
@@ -37,7 +36,7 @@ final class KeptDefaults {
     }
   }
 
-  /** Renders a cluster with the defaults that it is to have. */
+  /** Renders a cluster with the appropriate defaults. */
   Rendering render(KafkaFile file) {
     if (bundles.isEmpty()) {
       return Rendering.of(file, ofNew(file), "", catalogues);
@@ -53,20 +52,20 @@ final class KeptDefaults {
       rendering.notes().addAll(Retention.notes(rendering.cluster().get()));
       return rendering;
     }
-    return moveOn(rendering, committed);
+    return advance(rendering, committed);
   }
 
-  /** A cluster that need not form any more has records, which no default may take from it. */
+  /** A cluster with {@code bootstrap: false} already has records, which no default may delete. */
   private static Defaults ofNew(KafkaFile file) {
-    return file.spec().value(KafkaSpec.BOOTSTRAP)
-        ? Defaults.NEWEST
-        : new Defaults(Defaults.Level.newest(), Defaults.Level.FIRST);
+    return file.spec().value(KafkaSpec.BOOTSTRAP) ? Defaults.NEWEST : Defaults.ofExistingCluster();
   }
 
-  private Rendering moveOn(Rendering kept, CommittedStatefulSets committed) {
+  private Rendering advance(Rendering kept, CommittedStatefulSets committed) {
+    Defaults.Level level = defaults(kept).level();
     Rendering now = kept;
-    // Level by level, since a patch may fit what older defaults emit alone.
-    while (defaults(now).level() != Defaults.Level.newest() && committed.allRestart(now.texts())) {
+    // One level at a time, because a patch may only apply to the output of older levels.
+    while (defaults(now).level() != OlderDefaults.reachableFrom(level)
+        && committed.allRestart(now.texts())) {
       Optional<Rendering> next = with(defaults(now).next(), "newer defaults", now, committed);
       if (next.isEmpty()) {
         return now;
@@ -74,47 +73,41 @@ final class KeptDefaults {
       now = next.get();
     }
     Cluster cluster = now.cluster().orElseThrow();
-    // A committed Job stays as long as topics and users do.
     if (cluster.isProvisioned()
-        && defaults(now).hasProvisionJob()
-        && !committed.hasProvisionJob(now.texts())) {
-      now = with(
-              defaults(now).withNewProvisioning(),
-              "the Deployment for topics and users",
-              now,
-              committed)
+        && defaults(now).provisioner() != Defaults.Provisioner.CURRENT
+        && !committed.hasSameProvisioner(now.texts())) {
+      now = with(defaults(now).withCurrentProvisioner(), "the current provisioner", now, committed)
           .orElse(now);
     }
-    // The first admission policy stays as long as the StatefulSets do.
     if (cluster.hasAdmissionPolicy()
         && defaults(now).hasFirstPolicy()
         && committed.areChanged(now.texts())) {
       now = with(
-              defaults(now).withFirstPolicy(false), "the present admission policy", now, committed)
+              defaults(now).withFirstPolicy(false), "the current admission policy", now, committed)
           .orElse(now);
     }
-    if (defaults(now).level() != defaults(kept).level() && committed.allRestart(now.texts())) {
+    if (defaults(now).level() != level && committed.allRestart(now.texts())) {
       now.notes()
           .add("every pod restarts with this change, so newer defaults are applied as well: "
-              + defaults(kept).level().changesSince());
+              + level.changesUpTo(defaults(now).level()));
     }
     return now;
   }
 
   /**
-   * Renders a cluster again with other defaults. Where kafka.yaml does not fit them, returns
-   * nothing and notes why in the rendering that stays.
+   * Renders a cluster again with other defaults. If that fails, returns empty and adds the reason
+   * to the notes of the existing rendering.
    *
-   * @param what what these defaults would bring
+   * @param what the name of the new defaults, for the note
    */
   private Optional<Rendering> with(
       Defaults defaults, String what, Rendering now, CommittedStatefulSets committed) {
     Rendering next = Rendering.of(now.file(), defaults, committed.accepted(), catalogues);
-    for (Finding fault : next.findings().sorted()) {
-      if (fault.severity() == Severity.ERROR) {
+    for (Finding error : next.findings().sorted()) {
+      if (error.severity() == Severity.ERROR) {
         now.notes()
             .add("%s would come with this change, but kafka.yaml does not fit: line %s: %s"
-                .formatted(what, fault.place().line(), fault.message()));
+                .formatted(what, error.place().line(), error.message()));
         return Optional.empty();
       }
     }

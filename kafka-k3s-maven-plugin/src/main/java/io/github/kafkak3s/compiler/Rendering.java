@@ -3,6 +3,7 @@ package io.github.kafkak3s.compiler;
 import io.github.kafkak3s.compiler.cluster.Cluster;
 import io.github.kafkak3s.compiler.cluster.ClusterResolver;
 import io.github.kafkak3s.compiler.cluster.Defaults;
+import io.github.kafkak3s.compiler.legacy.OlderDefaults;
 import io.github.kafkak3s.compiler.render.AcceptedChanges;
 import io.github.kafkak3s.compiler.render.ObjectPatch;
 import io.github.kafkak3s.compiler.render.RenderedObject;
@@ -13,8 +14,6 @@ import io.github.kafkak3s.compiler.spec.Located;
 import io.github.kafkak3s.compiler.spec.PatchSpec;
 import io.github.kafkak3s.core.diagnostics.Findings;
 import io.github.kafkak3s.core.kafka.OptionCatalogues;
-import io.github.kafkak3s.core.yaml.YamlWriter;
-import io.github.kafkak3s.manifests.bundle.CanonicalOrder;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -26,7 +25,7 @@ import java.util.TreeMap;
  *
  * @param file the cluster as declared in kafka.yaml
  * @param cluster the resolved cluster; empty if resolution failed, in which case there are no
- * objects
+ *     objects
  * @param objects the Kubernetes objects, with the user's patches applied
  * @param texts the serialized objects by file name
  * @param findings the errors and warnings
@@ -50,12 +49,13 @@ record Rendering(
     List<String> notes = new ArrayList<>();
     Optional<Cluster> cluster =
         ClusterResolver.resolve(file, defaults, catalogues, findings, notes);
-    List<RenderedObject> objects =
-        cluster.isEmpty() ? List.of() : Renderer.render(cluster.get(), patches(file), findings);
+    List<RenderedObject> objects = cluster.isEmpty()
+        ? List.of()
+        : Renderer.render(cluster.get(), patches(file), new OlderDefaults(cluster.get()), findings);
     AcceptedChanges.add(accepted, objects);
     Map<String, String> texts = new TreeMap<>();
     for (RenderedObject object : objects) {
-      texts.put(object.fileName(), YamlWriter.write(CanonicalOrder.of(object.tree())));
+      texts.put(object.fileName(), object.text());
     }
     return new Rendering(file, cluster, objects, texts, findings, notes);
   }

@@ -48,8 +48,8 @@ public record SourceMap(KafkaFile file) {
    * @param kind the object's kind
    * @param name the object's name
    * @param pointer the value's JSON pointer in the object
-   * @param text the value; for a multi-line block, the relevant line, such as {@code
-   * num.partitions=3}
+   * @param text the value; for a multi-line block, the relevant line, such as
+   *     {@code num.partitions=3}
    */
   public record Value(String kind, String name, String pointer, String text) {}
 

@@ -24,8 +24,8 @@ public final class Forward {
    * Runs the proxy until standard input is closed.
    *
    * @param args in order: a file with the client's {@code ssl.} settings (empty without TLS); the
-   * first local port; {@code <node id>,<pod>,<host>,<port>} for each broker; {@code --}; the
-   * {@code kubectl} command with the options that select the cluster
+   *     first local port; {@code <node id>,<pod>,<host>,<port>} for each broker; {@code --}; the
+   *     {@code kubectl} command with the options that select the cluster
    */
   public static void main(String[] args) throws IOException {
     List<String> all = Arrays.asList(args);

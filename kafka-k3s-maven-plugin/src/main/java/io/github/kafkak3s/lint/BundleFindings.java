@@ -8,10 +8,10 @@ import java.util.List;
  *
  * @param subject the checked bundle
  * @param findings the findings not suppressed within the bundle, ordered by file, line, column and
- * rule ID, followed by problems with the suppressions
+ *     rule ID, followed by problems with the suppressions
  * @param suppressed the findings suppressed within the bundle
  * @param superseded the findings hidden by a more specific finding; suppressions and baseline
- * entries for them still count as used
+ *     entries for them still count as used
  */
 public record BundleFindings(
     LintInput subject,

@@ -10,7 +10,7 @@ import java.util.List;
  * @param line the 1-based line of the comment
  * @param column the 1-based column of the {@code #}
  * @param target the line that the comment applies to: the next non-comment line if the comment is
- * on its own line, and otherwise the same line
+ *     on its own line, and otherwise the same line
  * @param text the text after the marker
  */
 record IgnoreComment(String file, int line, int column, int target, String text) {

@@ -13,8 +13,8 @@ import java.util.Map;
 /**
  * The result of a lint run.
  *
- * @param findings the findings, ordered by file, line, column and rule ID; limited to the {@link
- * LintRun#MAX_FINDINGS} most severe
+ * @param findings the findings, ordered by file, line, column and rule ID; limited to the
+ *     {@link LintRun#MAX_FINDINGS} most severe
  * @param counts the number of findings per severity, including those over the limit
  * @param causes the number of root causes: errors that do not follow from another reported error
  * @param suppressed the number of suppressed findings
@@ -23,7 +23,7 @@ import java.util.Map;
  * @param files the number of files read
  * @param isFailure whether the build should fail
  * @param proofs the fault-tolerance proofs of up to {@link LintRun#MAX_PROOFS} bundles' clusters;
- * empty unless requested
+ *     empty unless requested
  */
 public record LintReport(
     List<Finding> findings,

@@ -137,7 +137,7 @@ public final class LintRun {
    * Checks a bundle without modifying this run, so bundles can be checked concurrently.
    *
    * @return the findings, to be passed to {@link #add(BundleFindings, LintSettings)} in bundle
-   * order
+   *     order
    */
   public BundleFindings check(LintInput subject, Origin origin) {
     Suppressions suppressions = new Suppressions(today);

@@ -14,9 +14,9 @@ import java.util.TreeMap;
  * @param rules the rule overrides, keyed by rule ID or slug
  * @param failOn the lowest severity that fails the build, or empty to never fail
  * @param ignoredInfos the IDs of rules whose info findings need no action here; they are hidden
- * unless an override sets a severity
+ *     unless an override sets a severity
  * @param isCompiled whether the manifests were compiled from kafka.yaml; if so, info findings about
- * intentional compiler output are hidden too
+ *     intentional compiler output are hidden too
  */
 public record LintSettings(
     Map<String, Decision> rules,

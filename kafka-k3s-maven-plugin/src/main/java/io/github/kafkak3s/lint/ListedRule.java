@@ -13,10 +13,10 @@ import java.util.Map;
  * @param rule the rule's ID, name and default severity
  * @param maxSeverity the highest severity that its findings may have
  * @param isPerValue whether the rule may report several findings per Kubernetes object; otherwise
- * they are merged into one
+ *     they are merged into one
  * @param precedes the less specific rules that this rule supersedes
  * @param causes the IDs of the rules whose findings always cause this rule's findings, most likely
- * first. Use {@link Reporter.FindingBuilder#causedBy} for case-specific causes
+ *     first. Use {@link Reporter.FindingBuilder#causedBy} for case-specific causes
  * @param inKafkaYaml how the rule applies to manifests compiled from kafka.yaml
  * @param check the implementation
  */

@@ -15,11 +15,11 @@ import java.util.regex.Pattern;
  * @param about the name of the affected value, if the rule provided it
  * @param object the object that contains the finding's location
  * @param written the object as written in the source file; an overlay may rename it or move the
- * value into another object
+ *     value into another object
  * @param place the location in the bundle; the finding itself may point to the value's origin
- * instead
+ *     instead
  * @param first the finding that suppressions and baselines match instead of this one: the first of
- * several merged findings, or this finding at its location before a patch
+ *     several merged findings, or this finding at its location before a patch
  * @param key the identity that is stable when lines move; empty if the finding is only counted
  */
 record ObjectFinding(
@@ -129,9 +129,9 @@ record ObjectFinding(
   }
 
   /**
-   * Returns the Service label of the first pod host name in the message, such as {@code
-   * <pod>.<service>} or {@code <pod>.<service>.<namespace>.svc…}. Returns an empty string if there
-   * is none.
+   * Returns the Service label of the first pod host name in the message, such as
+   * {@code <pod>.<service>} or {@code <pod>.<service>.<namespace>.svc…}. Returns an empty string if
+   * there is none.
    */
   Object serviceKey() {
     Matcher host = HOST.matcher(finding.message() + " " + finding.consequence());

@@ -128,7 +128,7 @@ final class ObjectIndex {
    * Attaches to a finding the objects that contain its location.
    *
    * @param checked the object that the rule checked, or null; needed because one patch may apply to
-   * several objects
+   *     several objects
    */
   ObjectFinding locate(Finding finding, String about, K8sObject checked) {
     return locate(finding, about, checked, object -> false);

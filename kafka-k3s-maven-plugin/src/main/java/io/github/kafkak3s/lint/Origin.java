@@ -17,13 +17,13 @@ public interface Origin {
    * A value that a finding refers to.
    *
    * @param field the kafka.yaml field that fixes the finding, or an empty string to derive it from
-   * the value
+   *     the value
    * @param about the name of the value, such as a Kafka config property, if the rule provided it
    * @param object the object that contains the value
    * @param pointer the JSON pointer of the value within the object
    * @param place the location of the value
    * @param text the scalar's text, the affected line of a block scalar, or an empty string for
-   * other nodes
+   *     other nodes
    */
   record Value(
       String field, String about, K8sObject object, String pointer, Place place, String text) {}

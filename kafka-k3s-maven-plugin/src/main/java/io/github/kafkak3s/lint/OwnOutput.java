@@ -6,11 +6,11 @@ import java.util.Map;
  * How a rule applies to manifests that are compiled from kafka.yaml.
  *
  * @param field the kafka.yaml field that fixes the finding if the value does not come from a field,
- * or an empty string
+ *     or an empty string
  * @param help replacement help text for when kafka.yaml has no field for the rule's usual advice,
- * or an empty string
+ *     or an empty string
  * @param isIgnored whether to hide the rule's info findings, because the output is intentional or
- * cannot be configured yet
+ *     cannot be configured yet
  */
 public record OwnOutput(String field, String help, boolean isIgnored) {
   /** The default: the rule treats generated manifests like any others. */

@@ -51,7 +51,7 @@ public final class Reporter {
    * Reports a finding with the rule's default severity. Add details through the returned builder.
    *
    * @param place the location of the problem; for a missing field, the key of the map that should
-   * contain it
+   *     contain it
    * @param message the problem, including any conflicting values, without a final period
    */
   public FindingBuilder at(Place place, String message) {

@@ -22,8 +22,8 @@ import java.util.regex.Pattern;
 /**
  * The objects in a bundle that are unrelated to Kafka. A workload is unrelated if it runs neither
  * Kafka nor its tools and no Kafka node connects to it; so are the objects that only such workloads
- * use. Findings about them are reported only if marked with {@link
- * Reporter.FindingBuilder#affectsKafka}.
+ * use. Findings about them are reported only if marked with
+ * {@link Reporter.FindingBuilder#affectsKafka}.
  */
 final class UnrelatedWorkloads {
   private static final Pattern NOT_HOST = Pattern.compile("[^A-Za-z0-9.-]+");

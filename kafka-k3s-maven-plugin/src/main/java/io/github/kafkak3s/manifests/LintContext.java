@@ -13,14 +13,14 @@ import java.util.Set;
  *
  * @param nodes the nodes of the Kubernetes cluster, or empty if unknown
  * @param kubernetes the Kubernetes major and minor version, such as {@code 1.35}
- * @param loadBalancer the implementation behind LoadBalancer Services: {@code servicelb}, {@code
- * other} or {@code none}
+ * @param loadBalancer the implementation behind LoadBalancer Services: {@code servicelb},
+ *     {@code other} or {@code none}
  * @param release the Kafka release declared in kafka.yaml
  * @param secrets the Secrets that kafka.yaml declares as existing outside the bundle
  * @param isOurs whether the bundle was compiled from kafka.yaml
  * @param guarantees the fault-tolerance guarantees declared in kafka.yaml
  * @param minIsr the {@code min.insync.replicas} in effect on the running cluster, if it differs
- * from the value in the bundle
+ *     from the value in the bundle
  */
 public record LintContext(
     Optional<List<KubernetesNode>> nodes,

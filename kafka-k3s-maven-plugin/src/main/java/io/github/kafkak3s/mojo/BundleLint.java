@@ -87,7 +87,7 @@ final class BundleLint {
    * @param fileName the path of kafka.yaml, relative to the project
    * @param outputName the output directory, relative to the project
    * @param minIsr the {@code min.insync.replicas} that each running cluster retains, keyed by
-   * bundle directory
+   *     bundle directory
    */
   LintSettings lint(
       String fileName, String outputName, Compilation compilation, Map<String, Integer> minIsr) {

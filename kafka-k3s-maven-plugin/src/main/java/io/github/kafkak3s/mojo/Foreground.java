@@ -19,7 +19,8 @@ final class Foreground {
         module.session().getRequest().isInteractiveMode() && System.console() != null;
     module
         .log()
-        .info(isWatched ? "Press Enter or Ctrl-C to stop" : "Running until this process is stopped");
+        .info(
+            isWatched ? "Press Enter or Ctrl-C to stop" : "Running until this process is stopped");
     while (!(isWatched && isEnterPressed())) {
       if (!isRunning.getAsBoolean()) {
         return false;

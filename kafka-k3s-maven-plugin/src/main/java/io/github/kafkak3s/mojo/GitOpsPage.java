@@ -36,7 +36,7 @@ record GitOpsPage(GitCheckout checkout, List<Cluster> clusters) {
    * @param name a name that is unique among the repository's clusters
    * @param path the directory, relative to the repository root
    * @param decryption the YAML line that configures Flux decryption, or empty if no Secret is
-   * encrypted
+   *     encrypted
    */
   record Cluster(String name, String namespace, String path, String decryption) {}
 

@@ -38,7 +38,7 @@ import org.eclipse.aether.resolution.DependencyResult;
  * mirrors, credentials, cache and {@code -o} apply.
  *
  * @param repositories the project's repositories, or the repositories from settings.xml if there is
- * no project
+ *     no project
  * @param fetch the {@code go-offline} command that downloads the release in advance
  */
 record KafkaJarsResolver(
@@ -126,7 +126,7 @@ record KafkaJarsResolver(
    * the bundle's logging configuration takes effect.
    *
    * @throws MojoExecutionException if an artifact is unavailable; the message names it and suggests
-   * a fix
+   *     a fix
    */
   KafkaJars resolve(KafkaRelease release) throws MojoExecutionException {
     Artifact kafka = new DefaultArtifact("org.apache.kafka:kafka_2.13:" + release.version());

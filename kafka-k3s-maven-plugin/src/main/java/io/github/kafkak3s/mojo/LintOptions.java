@@ -12,13 +12,13 @@ import java.util.Optional;
  *
  * @param hosts the Kubernetes nodes, if set
  * @param failOn the lowest severity that fails the build, if set; the inner value is empty for
- * {@code never}
+ *     {@code never}
  * @param baseline the baseline file
  * @param updateBaseline whether to rewrite the baseline
  * @param formats the report formats to write
  * @param reports the report directory
  * @param subject the lint input, such as {@code manifests=k8s}; empty for the whole default
- * kafka.yaml
+ *     kafka.yaml
  * @param details whether to print full details on the console
  */
 record LintOptions(

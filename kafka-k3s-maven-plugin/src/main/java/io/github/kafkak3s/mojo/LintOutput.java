@@ -57,7 +57,7 @@ record LintOutput(BuildModule module, LintOptions options, Map<String, String> t
    * @param shown the findings to print
    * @param subject the name of the linted input
    * @param isSuppressible whether the findings can be suppressed; false for compile errors in
-   * kafka.yaml
+   *     kafka.yaml
    */
   void print(LintReport report, LintReport shown, String subject, boolean isSuppressible)
       throws MojoFailureException {

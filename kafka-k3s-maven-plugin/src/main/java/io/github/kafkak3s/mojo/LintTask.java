@@ -37,7 +37,7 @@ final class LintTask {
    * Starts a lint run with all rules.
    *
    * @param isRehearsal whether brokers are started afterwards; if so, only errors are printed and
-   * no proofs are computed
+   *     no proofs are computed
    * @throws MojoFailureException if the baseline cannot be read
    */
   LintTask(BuildModule module, LintOptions options, boolean isRehearsal)

@@ -49,7 +49,7 @@ final class LocalBrokers implements AutoCloseable {
    * @param timeout the maximum time to wait
    * @param restarts whether to restart pods that exit, as the kubelet does
    * @throws LocalException if a pod exits or is not ready in time; the message includes errors from
-   * its log
+   *     its log
    */
   static LocalBrokers start(
       ManifestModel bundle,

@@ -29,7 +29,7 @@ record RehearseTask(
    * Rehearses each cluster, and fails if any rehearsal fails.
    *
    * @param directory the directory for reports and logs; with several clusters, each gets a
-   * subdirectory
+   *     subdirectory
    */
   void run(List<RunnableCluster> clusters, Path directory)
       throws MojoExecutionException, MojoFailureException {

@@ -16,7 +16,7 @@ final class RepairCommand {
    * @param cwd the directory that Maven was started in
    * @param project the project to run the goal for
    * @param plugin this plugin; its full coordinates are used if the project does not declare it,
-   * because Maven then cannot resolve the prefix
+   *     because Maven then cannot resolve the prefix
    * @param goal the goal
    * @param options the non-default parameters, keyed by property name
    */

@@ -111,9 +111,10 @@ public final class SecretsMojo extends AbstractClusterMojo {
     String shown = files.displayName();
     Cluster cluster = files.cluster();
     for (String name : result.untrusted()) {
-      log.warn(name + " trusts a different certificate authority than the brokers: its clients cannot"
-          + " connect. Delete " + shown + "/" + name + ".yaml, run this goal again, and replace"
-          + " the Secret in the cluster");
+      log.warn(
+          name + " trusts a different certificate authority than the brokers: its clients cannot"
+              + " connect. Delete " + shown + "/" + name + ".yaml, run this goal again, and replace"
+              + " the Secret in the cluster");
     }
     for (String name : result.inconsistent()) {
       log.warn(name + " has a different password than its client files: clients that use them are"
@@ -171,8 +172,9 @@ public final class SecretsMojo extends AbstractClusterMojo {
           + " is a new certificate authority. Its key gives access to everything in the cluster,"
           + " and signs every later user and renewal: apply or encrypt it too, since mvn clean"
           + " deletes it here");
-      log.info("If kubectl answers AlreadyExists, the cluster already has a different CA. Delete the new"
-          + " files, fetch the Secrets of the cluster, and run this goal again:");
+      log.info(
+          "If kubectl answers AlreadyExists, the cluster already has a different CA. Delete the new"
+              + " files, fetch the Secrets of the cluster, and run this goal again:");
       log.info("  rm %s/*.yaml %s".formatted(RepairCommand.quoted(shown), certificate));
       log.info("  " + files.fetchCommand());
     }

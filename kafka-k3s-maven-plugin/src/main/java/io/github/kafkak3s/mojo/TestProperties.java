@@ -10,9 +10,9 @@ import java.util.Properties;
  * Passes the broker addresses to a module's tests as properties.
  *
  * @param properties the project properties; session properties would be shared by all modules of a
- * parallel build
+ *     parallel build
  * @param cluster the name that distinguishes this cluster if the module has several; empty for the
- * first cluster
+ *     first cluster
  */
 record TestProperties(Properties properties, String cluster) {
   /** The property with the bootstrap servers of the first cluster's first listener. */

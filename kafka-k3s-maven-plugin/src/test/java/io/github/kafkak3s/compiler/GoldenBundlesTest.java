@@ -5,6 +5,7 @@ import static org.junit.jupiter.api.DynamicTest.dynamicTest;
 import io.github.kafkak3s.CaseFiles;
 import io.github.kafkak3s.Golden;
 import io.github.kafkak3s.LinePatch;
+import io.github.kafkak3s.compiler.cluster.Program;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.SortedMap;
@@ -39,8 +40,15 @@ class GoldenBundlesTest {
         }));
   }
 
+  /**
+   * Compiles a case. Jars are abbreviated, because the digest next to each identifies its bytes.
+   */
   private static SortedMap<String, String> texts(Path directory) {
-    return GoldenBundles.texts(GoldenBundles.compile(directory));
+    SortedMap<String, String> texts = GoldenBundles.texts(GoldenBundles.compile(directory));
+    for (Program program : Program.values()) {
+      texts.replaceAll((name, text) -> text.replace(program.jar().base64(), "BASE64"));
+    }
+    return texts;
   }
 
   private static SortedMap<String, String> entries(SortedMap<String, String> texts) {

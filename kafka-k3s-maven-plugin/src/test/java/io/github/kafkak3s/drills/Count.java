@@ -6,7 +6,7 @@ package io.github.kafkak3s.drills;
  * @param acknowledged the number of records that brokers acknowledged with acks=all
  * @param read the number of those records that a consumer read back
  * @param lost the number of acknowledged records that a consumer could not read, including records
- * from earlier counts
+ *     from earlier counts
  * @param failed the number of sends that failed with a non-retriable error
  * @param pauseMillis the longest gap between acknowledgements on any partition
  */

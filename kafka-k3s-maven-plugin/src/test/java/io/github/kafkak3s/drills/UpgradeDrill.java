@@ -18,8 +18,8 @@ class UpgradeDrill {
   @Test
   @Order(10)
   void firstApply() {
-    drill.play("first apply of a bundle of c280e991, Kafka 4.2", Restarts.none(), () -> {
-      drill.project().copyReleased("drill");
+    drill.play("first apply of a bundle of 623fef81, Kafka 4.2", Restarts.none(), () -> {
+      drill.project().copyReleased("end-to-end");
       drill.apply();
       drill.applySecrets();
       drill.startClient(drill.namespace(), "kafka-user-shop");
@@ -29,7 +29,7 @@ class UpgradeDrill {
   @Test
   @Order(20)
   void anUpgradeOfThePluginRestartsNoPod() {
-    drill.play("plugin upgraded from c280e991", Restarts.none(), () -> {
+    drill.play("plugin upgraded from 623fef81", Restarts.none(), () -> {
       drill.project().mvn("check");
       drill.deploy();
       drill.awaitStatus();
@@ -40,9 +40,10 @@ class UpgradeDrill {
   @Test
   @Order(30)
   void kafkaIsUpgraded() {
-    drill.play("Kafka 4.2 to 4.3", Restarts.rolling(), () -> {
+    drill.play("Kafka 4.2 to 4.3, and defaults 7 to 8", Restarts.rolling(), () -> {
       drill.project().edit("version: 4.2.2", "version: " + Drill.KAFKA);
-      drill.deploy();
+      String log = drill.deploy();
+      assertTrue(log.contains("node.jar has a ConfigMap of its own"), log);
     });
   }
 

@@ -61,8 +61,8 @@ import java.util.stream.Stream;
 import javax.security.auth.x500.X500Principal;
 
 /**
- * Runs the Kafka nodes of a kafka.yaml from its generated bundle and the Secrets that the {@code
- * secrets} goal creates. Only addresses, paths and sizes are changed. The kafka.yaml can be
+ * Runs the Kafka nodes of a kafka.yaml from its generated bundle and the Secrets that the
+ * {@code secrets} goal creates. Only addresses, paths and sizes are changed. The kafka.yaml can be
  * replaced while the nodes run.
  */
 final class EmittedCluster implements AutoCloseable {

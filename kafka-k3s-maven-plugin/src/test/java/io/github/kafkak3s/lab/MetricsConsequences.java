@@ -34,8 +34,8 @@ class MetricsConsequences {
   private static final Locale LOCALE = Locale.getDefault();
 
   /**
-   * The wait after each restarted pod. In scaled time, it exceeds the 30 s of {@code
-   * minReadySeconds}.
+   * The wait after each restarted pod. In scaled time, it exceeds the 30 s of
+   * {@code minReadySeconds}.
    */
   private static final long MIN_READY_MILLIS = 10_000;
 

@@ -59,7 +59,7 @@ class RollingUpdateConsequences {
    * Returns the smallest ISR size of any partition while a pod is down.
    *
    * @param waits whether the update waits for the lagging broker; if so, the throttle is lifted
-   * after a minute, otherwise when the last pod is down
+   *     after a minute, otherwise when the last pod is down
    */
   private static int fewestInSync(String name, ManifestModel bundle, String release, boolean waits)
       throws Exception {

@@ -47,7 +47,10 @@ class TakenOverConsequences {
         assertEquals(new LabClient.Topic(3, 3), client.describeTopic("orders"));
         assertEquals(100, client.consume("orders", "new", 100));
         assertEquals(10, client.produce("orders", 10));
-        assertEquals(10, client.consume("orders", "billing", 10), "the group resumes from its committed offset");
+        assertEquals(
+            10,
+            client.consume("orders", "billing", 10),
+            "the group resumes from its committed offset");
         BareNode.stop(cluster.pods().values());
         for (int id = 0; id < 3; id++) {
           Files.move(cluster.volume(pod(id)), volume(nodes, id));

@@ -152,8 +152,8 @@ final class UpdatedCluster implements AutoCloseable {
   }
 
   /**
-   * Restarts pods from last to first like a StatefulSet, waiting for readiness and {@code
-   * minReadyMillis} after each pod.
+   * Restarts pods from last to first like a StatefulSet, waiting for readiness and
+   * {@code minReadyMillis} after each pod.
    */
   static void update(List<LocalPod> pods, long minReadyMillis, WhileDown whileDown)
       throws Exception {

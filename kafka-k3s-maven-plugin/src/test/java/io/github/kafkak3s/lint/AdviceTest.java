@@ -21,9 +21,9 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestFactory;
 
 /**
- * Tests help texts by applying them to each rule's cases, as far as {@link Advice} and {@link
- * FieldAdvice} can. Afterwards the finding must be gone, with no new error or warning and no new
- * security exposure.
+ * Tests help texts by applying them to each rule's cases, as far as {@link Advice} and
+ * {@link FieldAdvice} can. Afterwards the finding must be gone, with no new error or warning and no
+ * new security exposure.
  *
  * <p>To test a single rule, run with {@code -Dkafka-k3s.rule=KK7010}.
  */
@@ -116,8 +116,8 @@ class AdviceTest {
     assertEquals(
         messages(before, taken.finding()).size() - 1,
         left.size(),
-        () ->
-            taken.finding().help() + " does not fix the finding:\n" + taken.after().texts().values());
+        () -> taken.finding().help() + " does not fix the finding:\n"
+            + taken.after().texts().values());
     List<Finding> come = new ArrayList<>(after);
     boolean isUnread = taken.finding().rule().id().equals(UNREAD);
     come.removeIf(finding ->

@@ -27,9 +27,9 @@ import org.junit.jupiter.api.io.TempDir;
 /**
  * Tests that findings describe the objects that are applied, not the files as written.
  *
- * <p>{@code lint/applied.txt} starts with files that all cases share. Each case begins with {@code
- * == <rules>: <name>} and has {@code @ <file>} before each file. Markers, as in a {@link RuleCase},
- * list all expected errors and warnings of those rules.
+ * <p>{@code lint/applied.txt} starts with files that all cases share. Each case begins with
+ * {@code == <rules>: <name>} and has {@code @ <file>} before each file. Markers, as in a
+ * {@link RuleCase}, list all expected errors and warnings of those rules.
  */
 class AppliedObjectsTest {
   @TestFactory

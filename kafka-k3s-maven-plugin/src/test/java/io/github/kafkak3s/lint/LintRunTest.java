@@ -308,7 +308,10 @@ class LintRunTest {
     LintReport report = lint(tagged, ignoredInfos, Baseline.none());
     assertEquals(List.of(grace), shown(report));
     assertEquals(0, report.counts().get(INFO));
-    assertEquals(2, lint(BROKER, ignoredInfos, Baseline.none()).total(), "errors are never ignored as infos");
+    assertEquals(
+        2,
+        lint(BROKER, ignoredInfos, Baseline.none()).total(),
+        "errors are never ignored as infos");
     // An existing suppression of an ignored info is not reported as unused.
     String suppressed = tagged.replace(":4.3.1", ":4.3.1 # kafka-k3s:ignore KK9001 a test bed");
     assertEquals(List.of(grace), shown(lint(suppressed, ignoredInfos, Baseline.none())));

@@ -12,8 +12,8 @@ import java.util.TreeMap;
 import java.util.TreeSet;
 
 /**
- * A test bundle that is defined as a set of edits to another bundle. The file {@code
- * lint/cases/<ID>.txt} holds the mutations of one rule:
+ * A test bundle that is defined as a set of edits to another bundle. The file
+ * {@code lint/cases/<ID>.txt} holds the mutations of one rule:
  *
  * <pre>
  * == environment: the id is a constant
@@ -31,14 +31,14 @@ import java.util.TreeSet;
  *
  * <p>{@code @- <file>} deletes a file. Lines after {@code @ <file>} are {@link LineEdits} of that
  * file, which may be new. Edits before the first {@code @} apply to {@code kafka.yaml}. Markers
- * list the expected findings, as in a {@link RuleCase}. All other lines are {@code
- * intent.properties} settings that override the base's settings.
+ * list the expected findings, as in a {@link RuleCase}. All other lines are
+ * {@code intent.properties} settings that override the base's settings.
  *
  * @param rule the id of the rule under test
  * @param name the description of the mutation
  * @param base the name of the base bundle
- * @param intent the lint context settings that differ from the base, with markers, as in a {@link
- * RuleCase}
+ * @param intent the lint context settings that differ from the base, with markers, as in a
+ *     {@link RuleCase}
  * @param edits the edits by file name, with null for a deleted file
  */
 record Mutation(

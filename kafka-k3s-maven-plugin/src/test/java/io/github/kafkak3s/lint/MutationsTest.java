@@ -21,8 +21,8 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestFactory;
 
 /**
- * Tests that good bundles have no errors and only the warnings listed here, and that each {@link
- * Mutation} adds exactly its marked findings.
+ * Tests that good bundles have no errors and only the warnings listed here, and that each
+ * {@link Mutation} adds exactly its marked findings.
  *
  * <p>To test a single rule, run with {@code -Dkafka-k3s.rule=KK2101}.
  */

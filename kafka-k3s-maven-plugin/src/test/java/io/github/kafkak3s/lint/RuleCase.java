@@ -29,10 +29,10 @@ import java.util.stream.Stream;
  * end of the offending line. Markers are stripped before parsing, so they also work in block
  * scalars and JSON.
  *
- * <p>{@code intent.properties} holds the lint context, one setting per line: {@code
- * nodes=servers=1,agents=2} or {@code hosts=one server zone=a arch=arm64 cpu=4 memory=8Gi tainted,
- * two}, {@code kubernetes=1.35}, {@code loadBalancer=none}, {@code ours=true}, and guarantees such
- * as {@code guarantee.writes.nodeFailures=1}.
+ * <p>{@code intent.properties} holds the lint context, one setting per line:
+ * {@code nodes=servers=1,agents=2} or {@code hosts=one server zone=a arch=arm64 cpu=4 memory=8Gi
+ * tainted, two}, {@code kubernetes=1.35}, {@code loadBalancer=none}, {@code ours=true}, and
+ * guarantees such as {@code guarantee.writes.nodeFailures=1}.
  *
  * @param texts the manifests without markers
  * @param intent the lint context

@@ -15,8 +15,8 @@ import java.util.stream.Stream;
 
 /**
  * Loads the test cases of each rule. Most are written as a {@link Mutation} of another bundle, in
- * {@code lint/cases/<ID>.txt}. A case with its own files is a directory {@code
- * lint/cases/<ID>/<name>}.
+ * {@code lint/cases/<ID>.txt}. A case with its own files is a directory
+ * {@code lint/cases/<ID>/<name>}.
  *
  * <p>Cases named {@code bad-…} and {@code good-…} test only that rule. Any other case introduces a
  * mistake into a good bundle and lists every resulting finding.

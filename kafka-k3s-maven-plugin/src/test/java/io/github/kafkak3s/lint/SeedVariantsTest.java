@@ -329,7 +329,11 @@ class SeedVariantsTest {
           "KK5001"),
       new Mend("dereferenced symlinks", STATEFUL_SET, "cp -r /", "cp -rL /", "KK8006"),
       new Mend(
-          "a memory-backed emptyDir", STATEFUL_SET, "emptyDir: {}", "emptyDir: {medium: Memory}", "KK8007"),
+          "a memory-backed emptyDir",
+          STATEFUL_SET,
+          "emptyDir: {}",
+          "emptyDir: {medium: Memory}",
+          "KK8007"),
       pod("grace", "      terminationGracePeriodSeconds: 120\n", "KK7004"),
       pod("fsGroup", "      securityContext:\n        fsGroup: 1000\n", "KK6004"),
       pod("no service links", "      enableServiceLinks: false\n", "KK5004"),

@@ -20,7 +20,7 @@ final class KubectlStandIn {
    * Forwards connections until the process is killed or a connection fails.
    *
    * @param args a file with the address of each pod, followed by kubectl's arguments: options,
-   * {@code port-forward}, options, {@code pod/<name>} and {@code :<port>}
+   *     {@code port-forward}, options, {@code pod/<name>} and {@code :<port>}
    */
   public static void main(String[] args) throws IOException {
     String pod = args[args.length - 2].replace("pod/", "");

@@ -14,7 +14,7 @@ import java.util.SortedMap;
  * @param settings the rule overrides
  * @param output a number that selects the report format
  * @param baseline the choices for mutating the baseline of the findings; empty to run without a
- * baseline
+ *     baseline
  */
 record ManifestInput(
     SortedMap<String, byte[]> files,

@@ -7,9 +7,9 @@ import java.nio.file.Path;
 import java.util.List;
 
 /**
- * Measures the memory available for local brokers, in MiB. The result is the kernel's {@code
- * MemAvailable} or the remaining cgroup limit, whichever is lower. On systems other than Linux,
- * memory is treated as unlimited.
+ * Measures the memory available for local brokers, in MiB. The result is the kernel's
+ * {@code MemAvailable} or the remaining cgroup limit, whichever is lower. On systems other than
+ * Linux, memory is treated as unlimited.
  */
 final class AvailableMemory {
   private static final long UNLIMITED = Long.MAX_VALUE;

@@ -11,8 +11,8 @@ import java.util.concurrent.TimeUnit;
 
 /**
  * Launches and tracks the child processes of a local cluster. Each child exits when its standard
- * input closes, so it cannot outlive this JVM even after a crash. See {@link
- * io.github.kafkak3s.brokers.local.child.ParentWatch}.
+ * input closes, so it cannot outlive this JVM even after a crash. See
+ * {@link io.github.kafkak3s.brokers.local.child.ParentWatch}.
  */
 final class Children implements AutoCloseable {
   private static final long TIMEOUT_SECONDS = 30;

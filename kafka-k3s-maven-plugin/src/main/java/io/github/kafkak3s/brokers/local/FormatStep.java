@@ -17,7 +17,7 @@ import java.util.concurrent.TimeUnit;
  * @param isOnlyForEmptyDisks whether the command runs only when a disk is unformatted
  * @param guard the message to log if the script's policy forbids formatting an empty disk
  * @param program the command line of the program that waits until formatting an empty disk is safe;
- * empty if the script does not use it
+ *     empty if the script does not use it
  * @param reads the input files that determine how the command treats a formatted disk
  */
 record FormatStep(
@@ -44,7 +44,7 @@ record FormatStep(
    * Runs the format step. Returns the error output if formatting failed or was refused.
    *
    * @param isForming whether the pod has never been formatted, in which case no cluster exists yet
-   * that an empty disk could harm
+   *     that an empty disk could harm
    * @param log the pod's log file, which receives the output
    */
   Optional<String> run(

@@ -16,7 +16,7 @@ import java.util.stream.Collectors;
  * @param program the path of the {@code java} executable
  * @param classPath the argument file that contains the class path
  * @param scratch the temporary directory, whose deletion also removes files left by killed
- * processes
+ *     processes
  * @param archive the CDS archive for the class path
  */
 record JavaCommand(String program, Path classPath, Path scratch, ClassArchive archive) {

@@ -71,7 +71,7 @@ public final class LocalCluster implements AutoCloseable {
    * Creates the directories and files and reserves addresses, without starting any pod.
    *
    * @throws LocalException if the bundle cannot run locally because a value is unknown, or memory
-   * or addresses are lacking; the message suggests a fix
+   *     or addresses are lacking; the message suggests a fix
    */
   public static LocalCluster prepare(
       ManifestModel bundle, KafkaCluster cluster, KafkaJars jars, LocalSettings settings)
@@ -149,8 +149,9 @@ public final class LocalCluster implements AutoCloseable {
   }
 
   /**
-   * Writes a client config file for a listener and returns its path. The file contains {@code
-   * bootstrap.servers}, {@code security.protocol} and the settings that the protocol requires.
+   * Writes a client config file for a listener and returns its path. The file contains
+   * {@code bootstrap.servers}, {@code security.protocol} and the settings that the protocol
+   * requires.
    *
    * @throws LocalException if no pod has such a client listener, or the file cannot be written
    */
@@ -205,7 +206,7 @@ public final class LocalCluster implements AutoCloseable {
    *
    * @param login the authentication method: {@code mutual-tls} or a SASL mechanism name
    * @return extra provisioner arguments (the password location and the bootstrap servers); empty if
-   * the users have no passwords
+   *     the users have no passwords
    * @throws LocalException if no client listener supports the authentication method
    */
   List<String> admit(List<String> names, String login) throws LocalException {

@@ -115,9 +115,9 @@ public final class LocalPod implements PodHandle {
   }
 
   /**
-   * Returns the contents of the format step's input files and of each disk's {@code
-   * meta.properties}, or an empty list if a file is missing. The format step is skipped while these
-   * are unchanged.
+   * Returns the contents of the format step's input files and of each disk's
+   * {@code meta.properties}, or an empty list if a file is missing. The format step is skipped
+   * while these are unchanged.
    */
   private List<String> formatState() {
     List<String> texts = new ArrayList<>();

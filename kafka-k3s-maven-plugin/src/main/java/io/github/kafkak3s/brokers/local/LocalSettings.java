@@ -7,7 +7,7 @@ import java.util.Optional;
  * Settings for running brokers locally.
  *
  * @param directory the directory for each pod's configuration, disks and logs; files from an
- * earlier run are deleted if the directory has this plugin's marker file
+ *     earlier run are deleted if the directory has this plugin's marker file
  * @param addressing whether Kafka nodes get separate addresses or separate ports
  * @param heap a heap size for every pod, such as {@code 256m}; empty for the local default
  * @param fold whether to run a single Kafka node with replication factors capped at 1

@@ -184,8 +184,9 @@ final class PodBuilder {
         .toList();
     List<String> here = logs.stream().map(Path::toString).toList();
     if (here.stream().anyMatch(path -> path.contains(","))) {
-      throw new LocalException("The directory " + settings.directory()
-          + " has a comma in its path, so Kafka would treat it as two directories. Use a different one.");
+      throw new LocalException(
+          "The directory " + settings.directory()
+              + " has a comma in its path, so Kafka would treat it as two directories. Use a different one.");
     }
     server.replace("log.dirs", String.join(",", here), DISKS);
     Set<Path> disks = new LinkedHashSet<>(logs);

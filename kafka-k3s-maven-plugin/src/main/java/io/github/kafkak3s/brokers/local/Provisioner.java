@@ -114,8 +114,8 @@ public final class Provisioner {
     process.destroyForcibly();
     List<String> said = lines.join();
     if (!isDone || process.exitValue() != 0) {
-      throw new LocalException("The state declared in kafka.yaml was not applied" + (isDone ? "" : " in time")
-          + (said.isEmpty() ? "" : ": " + String.join(" ", said)));
+      throw new LocalException("The state declared in kafka.yaml was not applied"
+          + (isDone ? "" : " in time") + (said.isEmpty() ? "" : ": " + String.join(" ", said)));
     }
     return said.subList(0, said.size() - 1);
   }

@@ -33,7 +33,7 @@ final class LostDisks {
    * Creates an instance with no planned losses.
    *
    * @param isWanted whether to destroy disks at all; true only if all records are verified
-   * afterwards
+   *     afterwards
    */
   LostDisks(RehearsalContext context, Expectation model, Guarantees guarantees, boolean isWanted) {
     this.context = context;
@@ -111,8 +111,8 @@ final class LostDisks {
   /**
    * Empties the disks of the {@code lost} pods and restarts all stopped pods.
    *
-   * @return the pods whose format step refused and that were restarted as if listed under {@code
-   * reformat} in kafka.yaml
+   * @return the pods whose format step refused and that were restarted as if listed under
+   *     {@code reformat} in kafka.yaml
    */
   static List<String> giveBack(
       RehearsalContext context, Step step, List<PodHandle> away, List<String> lost)

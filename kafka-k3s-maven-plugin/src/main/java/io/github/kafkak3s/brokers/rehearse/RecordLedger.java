@@ -104,8 +104,8 @@ final class RecordLedger {
   }
 
   /**
-   * Stores the record numbers found in a full read of a partition, as ranges like {@code
-   * 0-17,19-20}.
+   * Stores the record numbers found in a full read of a partition, as ranges like
+   * {@code 0-17,19-20}.
    */
   synchronized void verified(String partition, String ranges) {
     Account account = of(partition);

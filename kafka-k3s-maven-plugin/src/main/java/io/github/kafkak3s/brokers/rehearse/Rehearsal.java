@@ -47,7 +47,7 @@ public record Rehearsal(
    * @param read the number of distinct records consumed
    * @param lost the number of acknowledged records missing from the final read
    * @param longestGap the longest time that a partition with pending records acknowledged none, in
-   * ms
+   *     ms
    * @param longestGapAt the start time of that gap
    */
   public record Traffic(

@@ -50,7 +50,7 @@ public final class RehearsalRun {
    * Runs a rehearsal. The pods must be down at the start, and are not stopped afterwards.
    *
    * @throws LocalException if the rehearsal could not run at all; broker failures are reported in
-   * the result instead
+   *     the result instead
    */
   public static Rehearsal run(
       ManifestModel bundle,

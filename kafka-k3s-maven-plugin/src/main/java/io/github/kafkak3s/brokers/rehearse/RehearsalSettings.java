@@ -8,7 +8,7 @@ import java.util.Set;
  * The steps and timeout of a rehearsal.
  *
  * @param steps the steps to run; {@link Step#FORM} is always added, and {@link Step#TOPICS} is
- * added with any other step because those steps need traffic
+ *     added with any other step because those steps need traffic
  * @param limit the maximum duration; the rehearsal fails if it does not finish in time
  */
 public record RehearsalSettings(Set<Step> steps, Duration limit) {

@@ -10,7 +10,7 @@ import java.util.List;
  * @param to the end time
  * @param outcome whether the step passed
  * @param summary a one-sentence summary, such as {@code 3 pods replaced, longest wait for an
- * acknowledgement 0.4 s}
+ *     acknowledgement 0.4 s}
  * @param details messages that describe failures, including errors from pod logs
  */
 public record StepResult(

@@ -9,7 +9,7 @@ import java.util.List;
  * @param spans the states of each pod, contiguous and sorted by pod and time
  * @param leaders the quorum leader, with an entry for each change
  * @param partitions the leader and in-sync replicas of the test partitions, with an entry for each
- * change
+ *     change
  * @param latencies acknowledgements, grouped into fixed-width buckets by arrival time
  * @param marks the rehearsal's actions, in order
  */
@@ -20,8 +20,8 @@ public record Timeline(
     List<Latency> latencies,
     List<Mark> marks) {
   /**
-   * An interval in which a pod was {@code ready}, {@code starting}, {@code stopping} or {@code
-   * down}.
+   * An interval in which a pod was {@code ready}, {@code starting}, {@code stopping} or
+   * {@code down}.
    */
   public record Span(String pod, long from, long to, String state) {}
 

@@ -9,8 +9,9 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /**
- * A minimal HTML template engine. {@code {{name}}} inserts an escaped, length-limited value. {@code
- * {{#name}}…{{/name}}} repeats for each map in a list, and the map's values override outer values.
+ * A minimal HTML template engine. {@code {{name}}} inserts an escaped, length-limited value.
+ * {@code {{#name}}…{{/name}}} repeats for each map in a list, and the map's values override outer
+ * values.
  */
 final class HtmlTemplate {
   private static final int MAX_TEXT = 2_000;

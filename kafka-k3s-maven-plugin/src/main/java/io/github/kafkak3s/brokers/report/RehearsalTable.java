@@ -42,8 +42,8 @@ public final class RehearsalTable {
   /**
    * Returns the console output for a rehearsal.
    *
-   * @param page the path of the full report, such as {@code
-   * target/kafka-k3s/rehearsal/rehearsal.html}
+   * @param page the path of the full report, such as
+   *     {@code target/kafka-k3s/rehearsal/rehearsal.html}
    */
   public static List<Line> lines(Rehearsal rehearsal, String page) {
     RehearsalTable table = new RehearsalTable(rehearsal, page);

@@ -93,8 +93,8 @@ record BudgetResolver(KafkaSpec spec, List<Pool> pools, Findings findings, List<
   }
 
   /**
-   * Returns the location of a Kafka property in kafka.yaml, checking the pools before {@code
-   * spec.config}.
+   * Returns the location of a Kafka property in kafka.yaml, checking the pools before
+   * {@code spec.config}.
    */
   private Optional<Place> placeOf(String option) {
     return Stream.concat(

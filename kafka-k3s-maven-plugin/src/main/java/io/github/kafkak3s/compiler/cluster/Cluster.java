@@ -26,7 +26,7 @@ import java.util.Set;
  * @param release the Kafka release
  * @param image the image of every Kafka container
  * @param listeners the listeners, ordered by purpose (brokers, clients, controllers, external),
- * then with listeners in use first, then by port
+ *     then with listeners in use first, then by port
  * @param pools the node pools in the order of kafka.yaml
  * @param budgets the PodDisruptionBudgets; each pod is covered by at most one
  * @param topics the declared topics, sorted by name
@@ -95,13 +95,13 @@ public record Cluster(
   }
 
   /**
-   * Returns whether the bundle contains the Namespace. Current defaults never create {@code
-   * default} or {@code kube-*}.
+   * Returns whether the bundle contains the Namespace. Current defaults never create
+   * {@code default} or {@code kube-*}.
    */
   public boolean createNamespace() {
     boolean isKubernetes = namespace().equals("default") || namespace().startsWith("kube-");
     return spec().value(KafkaSpec.NAMESPACE).value(KafkaSpec.NamespaceSpec.CREATE)
-        && !(isKubernetes && defaults.since(Defaults.Level.THIRD));
+        && (!isKubernetes || defaults.createsSystemNamespaces());
   }
 
   /** Returns the namespaces that may connect to client listeners; empty for every namespace. */
@@ -154,11 +154,6 @@ public record Cluster(
   /** Returns whether controllers detect automatically if it is safe to format an empty disk. */
   public boolean formsItself() {
     return defaults.formsItself(release);
-  }
-
-  /** Returns whether the cluster uses TLS and reloads renewed certificates without a restart. */
-  public boolean reloadsCertificates() {
-    return security.isPresent() && defaults.since(Defaults.Level.SEVENTH);
   }
 
   /** Returns whether there is a metrics exporter. */

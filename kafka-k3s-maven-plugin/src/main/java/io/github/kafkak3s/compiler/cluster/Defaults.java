@@ -2,73 +2,50 @@ package io.github.kafkak3s.compiler.cluster;
 
 import io.github.kafkak3s.core.kafka.KafkaRelease;
 import io.github.kafkak3s.core.kafka.KafkaReleases.Threshold;
+import java.util.HashMap;
+import java.util.Map;
 
 /**
- * What is emitted where kafka.yaml leaves the choice to the compiler, in levels: a change that
- * would restart pods or make a committed file stale is made at the newest level alone, and a level
- * that was released never changes. A committed bundle keeps its level until all of its pods restart
- * anyway; what decides how long records are kept stays for good as it was when the cluster formed.
+ * The versions of the generated output that a bundle uses. A committed bundle keeps them, so that a
+ * plugin upgrade alone changes no file and restarts no pod.
  *
- * @param level that of the bundle
- * @param formed that of the bundle which the cluster formed with
- * @param provisioning that of the objects that provision the cluster: they restart no node, so they
- *     move to the newest level with the next change of topics or users
- * @param quorum the quorum that the cluster has
- * @param hasFirstPolicy whether the admission policy is the first one that there was. It restarts
- *     no node, so the present one comes with the next change of a StatefulSet
+ * @param level the level of the bundle. It advances when all Kafka pods restart anyway
+ * @param formed the level at which the cluster was first deployed. It never advances, and guards
+ *     defaults that could delete existing records
+ * @param provisioner the version of the provisioner. It advances when the provisioner changes
+ *     anyway
+ * @param quorum the quorum of the running cluster
+ * @param hasFirstPolicy whether the bundle has the first version of the admission policy, which is
+ *     replaced with the next change of a StatefulSet
+ * @param releasedJars the committed jars that the bundle keeps instead of the current jars
  */
 public record Defaults(
-    Level level, Level formed, Level provisioning, FormedQuorum quorum, boolean hasFirstPolicy) {
-  /** Makes defaults of a cluster without a quorum, whose objects are all of one level. */
-  public Defaults(Level level, Level formed) {
-    this(level, formed, level, FormedQuorum.NONE, false);
-  }
+    Level level,
+    Level formed,
+    Provisioner provisioner,
+    FormedQuorum quorum,
+    boolean hasFirstPolicy,
+    Map<Program, Program.Jar> releasedJars) {
+  /** The defaults of a new cluster. */
+  public static final Defaults NEWEST = new Defaults(Level.newest(), Level.newest());
 
-  /** The levels, the newest one last. */
+  /**
+   * The levels, oldest first, each named after its main change. A released level never changes. The
+   * package {@code compiler.legacy} has the details of each.
+   */
   public enum Level {
-    /** What the first release emits. */
-    FIRST(""),
-
-    /** A further pool of brokers changes no rule by which pods are kept apart. */
-    SECOND("another pool of brokers no longer restarts any pods"),
-
-    /**
-     * The status of a failed pod ends with its log. The startup probe waits as long as the disk may
-     * take to be read. What counts at formatting alone restarts no pods. What a partition keeps is
-     * bounded by the disk, where the cluster forms with it. The Namespace names no cluster, and
-     * enforces nothing where it may be others' as well.
-     */
-    THIRD("the status of a failed pod says why it failed, the startup probe waits "
+    INITIAL(""),
+    STABLE_ANTI_AFFINITY("another pool of brokers no longer restarts any pods"),
+    SAFER_STARTUP("the status of a failed pod says why it failed, the startup probe waits "
         + "longer for a large disk, and metadataVersion no longer restarts any pods"),
-
-    /**
-     * A Deployment provisions the cluster instead of a Job, so that it also returns to an older
-     * state. The StatefulSet is written as the API server returns it, and the network policy admits
-     * Kafka's tools in its pods.
-     */
-    FOURTH("topics and users also follow a reverted commit, and kubectl apply no longer reports an "
-        + "unchanged StatefulSet as configured"),
-
-    /**
-     * A broker is ready once its replicas are in sync. So the Services of clients lead to brokers
-     * that are not ready yet as well.
-     */
-    FIFTH("rolling updates and kubectl drain wait until the replicas of a restarted broker are in "
-        + "sync"),
-
-    /**
-     * An agent in the broker's JVM tells when its replicas are in sync, not a tool of Kafka that
-     * the probe starts.
-     */
-    SIXTH("the readiness probe starts no JVM, and works with any number of topics"),
-
-    /**
-     * Kafka reads its certificate at each new connection, and its other files from a copy that the
-     * pod keeps. The command adds to the variables that a patch sets.
-     */
-    SEVENTH(
-        "a renewed certificate needs no restart, and a container that restarts during a rolling "
-            + "update keeps the configuration of its pod");
+    PROVISIONER_DEPLOYMENT("topics and users also follow a reverted commit, and kubectl apply no "
+        + "longer reports an unchanged StatefulSet as configured"),
+    IN_SYNC_READINESS("rolling updates and kubectl drain wait until the replicas of a restarted "
+        + "broker are in sync"),
+    READINESS_AGENT("the readiness probe starts no JVM, and works with any number of topics"),
+    CERTIFICATE_RELOAD("a renewed certificate needs no restart, and a container that restarts "
+        + "during a rolling update keeps the configuration of its pod"),
+    PROGRAM_CONFIG_MAPS("node.jar has a ConfigMap of its own, with its SHA-256");
 
     private final String change;
 
@@ -76,26 +53,25 @@ public record Defaults(
       this.change = change;
     }
 
-    /** Returns the newest level. */
     public static Level newest() {
       return values()[values().length - 1];
     }
 
-    /** Returns the level of a number, counted from 1; the nearest one where there is none. */
+    /** Returns the level with the given one-based number, or the nearest level. */
     public static Level ofNumber(int number) {
       return values()[Math.max(1, Math.min(number, values().length)) - 1];
     }
 
-    /** Returns the number of this level, from 1. */
+    /** Returns the one-based number that is recorded in bundles. */
     public int number() {
       return ordinal() + 1;
     }
 
-    /** Returns what changes between this level and the newest one. */
-    public String changesSince() {
+    /** Describes, for users, the changes from this level to a later level. */
+    public String changesUpTo(Level target) {
       StringBuilder all = new StringBuilder();
       for (Level level : values()) {
-        if (level.compareTo(this) > 0) {
+        if (level.compareTo(this) > 0 && level.compareTo(target) <= 0) {
           all.append(all.isEmpty() ? "" : "; ").append(level.change);
         }
       }
@@ -103,51 +79,100 @@ public record Defaults(
     }
   }
 
-  /** What a cluster gets that has not formed yet. */
-  public static final Defaults NEWEST = new Defaults(Level.newest(), Level.newest());
+  /** The versions of the provisioner, oldest first. */
+  public enum Provisioner {
+    /** A Job, as in levels 1 to 3. */
+    JOB,
 
-  /** Returns the next step of a cluster whose pods all restart; this one where there is none. */
+    /** A Deployment that only applies the state in an init container, as in levels 4 to 7. */
+    INIT_CONTAINER,
+
+    CURRENT
+  }
+
+  /** Creates the defaults of a cluster that keeps nothing else from a committed bundle. */
+  public Defaults(Level level, Level formed) {
+    this(
+        level,
+        formed,
+        level.compareTo(Level.PROVISIONER_DEPLOYMENT) < 0 ? Provisioner.JOB : Provisioner.CURRENT,
+        FormedQuorum.NONE,
+        false,
+        Map.of());
+  }
+
+  /** Returns the defaults of a cluster that already has records, but no committed bundle. */
+  public static Defaults ofExistingCluster() {
+    return new Defaults(Level.newest(), Level.INITIAL);
+  }
+
+  /** Returns a copy at the next level, with the current {@code node.jar}. */
   public Defaults next() {
     Level next = Level.ofNumber(level.number() + 1);
-    return new Defaults(next, formed, next, quorum, hasFirstPolicy);
+    Defaults moved =
+        new Defaults(next, formed, provisioner, quorum, hasFirstPolicy, without(Program.NODE));
+    return moved.since(Level.PROVISIONER_DEPLOYMENT) ? moved.withCurrentProvisioner() : moved;
   }
 
-  /** Returns these defaults of a cluster that has a quorum. */
+  /** Returns a copy with the given quorum. */
   public Defaults with(FormedQuorum other) {
-    return new Defaults(level, formed, provisioning, other, hasFirstPolicy);
+    return new Defaults(level, formed, provisioner, other, hasFirstPolicy, releasedJars);
   }
 
-  /** Returns these defaults with the newest objects that provision the cluster. */
-  public Defaults withNewProvisioning() {
-    return new Defaults(level, formed, Level.newest(), quorum, hasFirstPolicy);
+  /** Returns a copy that keeps the given jars and the given version of the provisioner. */
+  public Defaults keeping(Provisioner kept, Map<Program, Program.Jar> jars) {
+    return new Defaults(level, formed, kept, quorum, hasFirstPolicy, Map.copyOf(jars));
   }
 
-  /** Returns these defaults with the first or the present admission policy. */
+  public Defaults withCurrentProvisioner() {
+    return keeping(Provisioner.CURRENT, without(Program.PROVISION));
+  }
+
   public Defaults withFirstPolicy(boolean isFirst) {
-    return new Defaults(level, formed, provisioning, quorum, isFirst);
+    return new Defaults(level, formed, provisioner, quorum, isFirst, releasedJars);
   }
 
-  /** Returns whether a Job provisions the cluster, as before level 4. */
-  public boolean hasProvisionJob() {
-    return provisioning.compareTo(Level.FOURTH) < 0;
+  private Map<Program, Program.Jar> without(Program program) {
+    Map<Program, Program.Jar> jars = new HashMap<>(releasedJars);
+    jars.remove(program);
+    return Map.copyOf(jars);
   }
 
-  /**
-   * Returns whether controllers of a release find out by themselves whether they may format an
-   * empty disk. Before the third level, another script would restart all pods.
-   */
-  boolean formsItself(KafkaRelease release) {
-    return since(quorum.isGuardedByPolicy() ? Level.SIXTH : Level.THIRD)
-        && release.has(Threshold.GUARDED_FORMAT);
-  }
-
-  /** Returns whether the bundle has what a level has brought. */
+  /** Returns whether the bundle is at the given level or a later level. */
   public boolean since(Level wanted) {
     return level.compareTo(wanted) >= 0;
   }
 
-  /** Returns whether the cluster has formed with what a level has brought. */
+  /** Returns whether the cluster was first deployed at the given level or a later level. */
   public boolean formedSince(Level wanted) {
     return formed.compareTo(wanted) >= 0;
+  }
+
+  public boolean hasProvisionJob() {
+    return provisioner == Provisioner.JOB;
+  }
+
+  /**
+   * Returns whether controllers detect automatically if it is safe to format an empty disk. Before
+   * level 3, changing the format script would restart all pods.
+   */
+  boolean formsItself(KafkaRelease release) {
+    return since(quorum.isGuardedByPolicy() ? Level.READINESS_AGENT : Level.SAFER_STARTUP)
+        && release.has(Threshold.GUARDED_FORMAT);
+  }
+
+  /** Returns whether controllers can be added to the running cluster. */
+  boolean allowsNewControllers() {
+    return since(Level.PROVISIONER_DEPLOYMENT);
+  }
+
+  /** Returns whether partitions are limited to their share of the disk by default. */
+  boolean limitsRetentionByDisk() {
+    return formedSince(Level.SAFER_STARTUP);
+  }
+
+  /** Returns whether the bundle may contain the Namespace {@code default} or {@code kube-*}. */
+  boolean createsSystemNamespaces() {
+    return !since(Level.SAFER_STARTUP);
   }
 }

@@ -10,7 +10,7 @@ import java.util.Optional;
  * @param host the bootstrap host, a DNS name or an IPv4 address
  * @param port the bootstrap port
  * @param certificate the Secret with the certificate presented to clients; empty to use the
- * cluster's certificate
+ *     cluster's certificate
  */
 public record Exposure(ExposureType type, String host, int port, Optional<String> certificate) {
   /** Returns whether all brokers share one host and differ by port. */

@@ -12,7 +12,7 @@ import java.util.Set;
  * @param replicas the committed default replication factor; {@code Integer.MAX_VALUE} if unknown
  * @param isReplicated whether the provisioner adds replicas to existing topics
  * @param isGuardedByPolicy whether only {@code bootstrap} and {@code reformat} control which
- * controllers may format an empty disk
+ *     controllers may format an empty disk
  */
 public record FormedQuorum(
     Map<String, String> voters,

@@ -14,7 +14,7 @@ import java.util.Set;
  * @param name the pool's name in kafka.yaml
  * @param spec the pool as declared in kafka.yaml
  * @param objectName the StatefulSet name: {@code cluster-pool}, or just the cluster name if the
- * pool has the same name
+ *     pool has the same name
  * @param roles the roles of its nodes, in the order of {@link Role}
  * @param nodes its Kafka nodes, by ordinal from 0
  * @param storage its volumes

@@ -170,7 +170,7 @@ record PoolResolver(
     }
     Quorum kept = Quorum.of(List.copyOf(voters.values()), defaults.quorum(), release);
     boolean mayGrow = (!file.spec().value(KafkaSpec.BOOTSTRAP) || defaults.formsItself(release))
-        && defaults.since(Defaults.Level.FOURTH)
+        && defaults.allowsNewControllers()
         && pools.stream().noneMatch(pool -> NameChecks.isOfProgram(pool.name()));
     return mayGrow ? kept.grown(image) : kept;
   }
@@ -190,7 +190,7 @@ record PoolResolver(
         NodeOptions.merged(file.spec().value(KafkaSpec.CONFIG), pool.value(PoolSpec.CONFIG));
     Replication replication = Replication.of(release, brokers, config);
     Map<String, String> retention = numbered.roles().contains(Role.BROKER)
-            && defaults.formedSince(Defaults.Level.THIRD)
+            && defaults.limitsRetentionByDisk()
             && file.spec().existingLogDir().isEmpty()
         ? Retention.options(
             new BrokerConfig(config, catalogue),

@@ -10,7 +10,7 @@ import java.util.stream.IntStream;
  * @param storageClass the storage class, always set explicitly
  * @param volumes the number of volumes; more than one means JBOD
  * @param directory the log directory on each volume; {@code <id>} is replaced by the node id, and a
- * dot means the volume root
+ *     dot means the volume root
  */
 public record Storage(String size, String storageClass, int volumes, String directory) {
   /**

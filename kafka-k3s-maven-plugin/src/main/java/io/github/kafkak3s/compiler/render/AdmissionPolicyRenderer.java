@@ -5,6 +5,7 @@ import io.fabric8.kubernetes.api.model.ObjectMeta;
 import io.github.kafkak3s.compiler.cluster.Cluster;
 import io.github.kafkak3s.compiler.cluster.ClusterNode;
 import io.github.kafkak3s.compiler.cluster.Pool;
+import io.github.kafkak3s.compiler.cluster.Program;
 import io.github.kafkak3s.core.diagnostics.Resources;
 import io.github.kafkak3s.core.yaml.Json;
 import io.github.kafkak3s.core.yaml.YamlTrees;
@@ -19,10 +20,10 @@ import java.util.stream.Stream;
  * Renders the ValidatingAdmissionPolicy that rejects changes that would stop the cluster or delete
  * its records, and the annotations that the policy compares.
  */
-final class AdmissionPolicyRenderer {
+public final class AdmissionPolicyRenderer {
   private static final String API = "admissionregistration.k8s.io/v1";
-  private static final String POLICY = "ValidatingAdmissionPolicy";
-  private static final String BINDING = "ValidatingAdmissionPolicyBinding";
+  public static final String POLICY = "ValidatingAdmissionPolicy";
+  public static final String BINDING = "ValidatingAdmissionPolicyBinding";
 
   /** The annotation that lists the cluster's pod names. */
   static final String PODS = "kafka-k3s/pods";
@@ -43,12 +44,7 @@ final class AdmissionPolicyRenderer {
    * The kinds that Argo CD must prune last, so that the API server can reject the rest of a change
    * first. The set is minimal because Argo CD then waits until everything else is healthy.
    */
-  private static final Set<String> PRUNED_LAST =
-      Set.of("PodDisruptionBudget", "Service", "StatefulSet");
-
-  /** The kinds pruned last in bundles that have the first version of the policy. */
-  private static final Set<String> FIRST_PRUNED_LAST =
-      Set.of("ConfigMap", "PodDisruptionBudget", "StatefulSet", POLICY, BINDING);
+  static final Set<String> PRUNED_LAST = Set.of("PodDisruptionBudget", "Service", "StatefulSet");
 
   /** The policy variable that holds the changes accepted in the policy's own commit. */
   private static final String ACCEPTED = "acceptedHere";
@@ -56,10 +52,17 @@ final class AdmissionPolicyRenderer {
   private AdmissionPolicyRenderer() {}
 
   static GenericKubernetesResource policy(Cluster cluster) {
-    String name = cluster.defaults().hasFirstPolicy()
-        ? "first-admission-policy.yaml"
-        : "admission-policy.yaml";
-    String text = Resources.text(AdmissionPolicyRenderer.class, name)
+    return GenericObject.of(API, POLICY, metadata(cluster), GenericObject.spec(spec(cluster)));
+  }
+
+  /** Returns the spec of the policy as YAML. */
+  public static String spec(Cluster cluster) {
+    return fill(Resources.text(AdmissionPolicyRenderer.class, "admission-policy.yaml"), cluster);
+  }
+
+  /** Replaces the placeholders in a policy template. */
+  public static String fill(String template, Cluster cluster) {
+    return template
         .replace("@cluster@", cluster.name())
         .replace("@namespace@", cluster.namespace())
         .replace("@claims@", claims(cluster))
@@ -70,7 +73,6 @@ final class AdmissionPolicyRenderer {
             quoted(cluster.pools().stream()
                 .flatMap(pool -> Stream.of(pool.objectName(), pool.configMapName()))
                 .toList()));
-    return GenericObject.of(API, POLICY, metadata(cluster), GenericObject.spec(text));
   }
 
   static GenericKubernetesResource binding(Cluster cluster) {
@@ -87,15 +89,14 @@ final class AdmissionPolicyRenderer {
   }
 
   /** Adds the policy's annotations to an already patched object. */
-  static void annotate(Cluster cluster, Map<String, Object> object) {
+  static void annotate(Cluster cluster, Compatibility compatibility, Map<String, Object> object) {
     String kind = String.valueOf(object.get("kind"));
     if (COMPARED.contains(kind)) {
       List<String> pods = cluster.nodes().stream().map(ClusterNode::podName).toList();
       Annotations.add(object, PODS, String.join(" ", pods));
     }
-    boolean isFirst = cluster.defaults().hasFirstPolicy();
-    if ((isFirst ? FIRST_PRUNED_LAST : PRUNED_LAST).contains(kind)
-        || kind.equals("ConfigMap") && isOfPool(cluster, object)) {
+
+    if (compatibility.isPrunedLast(kind) || kind.equals("ConfigMap") && isOfPool(cluster, object)) {
       Annotations.add(object, "argocd.argoproj.io/sync-options", "PruneLast=true");
     }
   }
@@ -131,12 +132,11 @@ final class AdmissionPolicyRenderer {
   private static ObjectMeta metadata(Cluster cluster) {
     ObjectMeta metadata = Labels.metadata(cluster, name(cluster));
     metadata.setNamespace(null);
-    if (!cluster.defaults().hasFirstPolicy()) {
-      // Keep the policy, and so protect the cluster, after kubectl delete -k or removal of an
-      // Application or Kustomization.
-      metadata.setFinalizers(List.of("kafka-k3s/protection"));
-      metadata.setAnnotations(Labels.withOwn(NamespaceRenderer.kept(), cluster.annotations()));
-    }
+
+    // Keep the policy, and so protect the cluster, after kubectl delete -k or removal of an
+    // Application or Kustomization.
+    metadata.setFinalizers(List.of("kafka-k3s/protection"));
+    metadata.setAnnotations(Labels.withOwn(NamespaceRenderer.kept(), cluster.annotations()));
     return metadata;
   }
 
@@ -154,6 +154,9 @@ final class AdmissionPolicyRenderer {
     for (Pool pool : cluster.pools()) {
       needed.add("configmaps/" + pool.configMapName());
       needed.add("statefulsets/" + pool.objectName());
+    }
+    if (ProgramRenderer.needsNodeJar(cluster)) {
+      needed.add("configmaps/" + ProgramRenderer.name(cluster, Program.NODE));
     }
     services(cluster).forEach(name -> needed.add("services/" + name));
     return quoted(needed);

@@ -8,14 +8,8 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 
-/**
- * Renders cert-manager Certificates, leaving the lifetime to cert-manager and the issuer. With
- * older defaults, nodes only load a certificate on restart, so certificates last ten years and are
- * renewed after five, and routine upgrades pick them up.
- */
+/** Renders cert-manager Certificates, leaving the lifetime to cert-manager and the issuer. */
 final class CertificateRenderer {
-  private static final String LIFETIME = "87600h0m0s";
-  private static final String RENEWAL = "43800h0m0s";
 
   private CertificateRenderer() {}
 
@@ -42,10 +36,6 @@ final class CertificateRenderer {
     Security.Issuer issuer = security.issuer().orElseThrow();
     spec.put("secretName", name);
     spec.put("commonName", subject);
-    if (!cluster.reloadsCertificates()) {
-      spec.put("duration", LIFETIME);
-      spec.put("renewBefore", RENEWAL);
-    }
     // Kafka only reads PKCS#8 keys.
     spec.put("privateKey", Map.of("algorithm", "ECDSA", "encoding", "PKCS8", "size", 256));
     spec.put(

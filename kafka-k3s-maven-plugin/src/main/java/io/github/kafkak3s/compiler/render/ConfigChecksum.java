@@ -2,8 +2,8 @@ package io.github.kafkak3s.compiler.render;
 
 import io.github.kafkak3s.compiler.cluster.Cluster;
 import io.github.kafkak3s.compiler.cluster.ClusterNode;
-import io.github.kafkak3s.compiler.cluster.Defaults;
 import io.github.kafkak3s.compiler.cluster.Pool;
+import io.github.kafkak3s.compiler.cluster.Program;
 import io.github.kafkak3s.core.diagnostics.Checksum;
 import io.github.kafkak3s.core.kafka.PropertiesText;
 import io.github.kafkak3s.manifests.nodes.InSyncScript;
@@ -29,14 +29,21 @@ final class ConfigChecksum {
    *
    * @param rendered the ConfigMap before patching
    * @param patched the ConfigMap after patching
+   * @param withScript whether to include the format script
    */
   static String of(
-      Cluster cluster, Pool pool, Map<String, Object> rendered, Map<String, Object> patched) {
-    boolean ofFormat = !cluster.defaults().since(Defaults.Level.THIRD);
-    SortedMap<String, Object> content = content(patched, ofFormat);
+      Cluster cluster,
+      Pool pool,
+      Map<String, Object> rendered,
+      Map<String, Object> patched,
+      boolean withScript) {
+    SortedMap<String, Object> content = content(patched, withScript);
     Checksum checksum = new Checksum();
-    if (content.equals(content(rendered, ofFormat))) {
-      addShared(checksum, cluster, pool, ofFormat);
+    if (content.equals(content(rendered, withScript))) {
+      addShared(checksum, cluster, pool);
+      if (withScript) {
+        checksum.add((String) content.get(FormatScript.SCRIPT_KEY));
+      }
     } else {
       for (Map.Entry<String, Object> entry : content.entrySet()) {
         checksum.add(entry.getKey()).add(String.valueOf(entry.getValue()));
@@ -45,7 +52,7 @@ final class ConfigChecksum {
     return checksum.hex();
   }
 
-  private static void addShared(Checksum checksum, Cluster cluster, Pool pool, boolean ofFormat) {
+  private static void addShared(Checksum checksum, Cluster cluster, Pool pool) {
     SortedSet<String> properties = new TreeSet<>();
     for (ClusterNode node : pool.nodes()) {
       properties.add(PropertiesText.write(nodeless(node)));
@@ -54,17 +61,14 @@ final class ConfigChecksum {
       checksum.add(text);
     }
     checksum.add(LoggingFile.of(cluster).text());
-    if (ofFormat) {
-      checksum.add(FormatScript.script(cluster, pool));
-    }
   }
 
   /**
    * Returns a ConfigMap's entries, except those that pods reread without a restart.
    *
-   * @param ofFormat whether to include the format script, as older defaults do
+   * @param withScript whether to include the format script, as older defaults do
    */
-  private static SortedMap<String, Object> content(Map<String, Object> map, boolean ofFormat) {
+  private static SortedMap<String, Object> content(Map<String, Object> map, boolean withScript) {
     SortedMap<String, Object> content = new TreeMap<>();
     for (String field : new String[] {"data", "binaryData"}) {
       if (map.get(field) instanceof Map<?, ?> entries) {
@@ -72,9 +76,9 @@ final class ConfigChecksum {
       }
     }
     content.remove(FormatScript.POLICY_KEY);
-    content.remove(FormatScript.PROGRAM_KEY);
+    content.remove(Program.NODE.fileName());
     content.remove(InSyncScript.KEY); // The probe rereads it on every run.
-    if (!ofFormat) {
+    if (!withScript) {
       content.remove(FormatScript.SCRIPT_KEY);
     }
     return content;

@@ -5,13 +5,12 @@ import io.github.kafkak3s.compiler.cluster.Cluster;
 import io.github.kafkak3s.compiler.cluster.ClusterNode;
 import io.github.kafkak3s.compiler.cluster.Pool;
 import io.github.kafkak3s.core.kafka.PropertiesText;
-import io.github.kafkak3s.manifests.nodes.InSyncScript;
 import java.util.LinkedHashMap;
 import java.util.Map;
 
 /**
  * Renders a pool's ConfigMap: a complete properties file per pod, client properties if needed, the
- * logging config, the format script and policy, and the readiness probe script.
+ * logging config, and the format script and policy.
  */
 final class ConfigMapRenderer {
   private ConfigMapRenderer() {}
@@ -29,16 +28,7 @@ final class ConfigMapRenderer {
     data.put(logging.key(), logging.text());
     data.put(FormatScript.SCRIPT_KEY, FormatScript.script(cluster, pool));
     data.put(FormatScript.POLICY_KEY, FormatScript.policy(cluster));
-    if (Probes.needsScript(cluster, pool)) {
-      data.put(InSyncScript.KEY, Probes.inSyncScript(cluster));
-    }
-    ConfigMap map = of(cluster, pool.configMapName(), data);
-    if (FormatScript.isProgram(cluster, pool)
-        || Probes.hasAgent(cluster, pool)
-        || cluster.reloadsCertificates()) {
-      map.setBinaryData(Map.of(FormatScript.PROGRAM_KEY, FormatScript.program(cluster)));
-    }
-    return map;
+    return of(cluster, pool.configMapName(), data);
   }
 
   /** Creates a ConfigMap with the cluster's metadata. */

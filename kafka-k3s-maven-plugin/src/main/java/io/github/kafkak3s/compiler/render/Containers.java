@@ -10,10 +10,10 @@ import io.fabric8.kubernetes.api.model.Quantity;
 import io.fabric8.kubernetes.api.model.ResourceRequirements;
 import io.fabric8.kubernetes.api.model.SecurityContext;
 import io.github.kafkak3s.compiler.cluster.Cluster;
-import io.github.kafkak3s.compiler.cluster.Defaults;
 import io.github.kafkak3s.compiler.cluster.Listener;
 import io.github.kafkak3s.compiler.cluster.Metrics;
 import io.github.kafkak3s.compiler.cluster.Pool;
+import io.github.kafkak3s.compiler.cluster.Program;
 import io.github.kafkak3s.compiler.cluster.SecurityOptions;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
@@ -30,7 +30,7 @@ import java.util.regex.Pattern;
  * <p>JVM settings are in the command instead of the container's environment. Otherwise tools run
  * with {@code kubectl exec} would inherit the broker's heap size within the same memory limit.
  */
-final class Containers {
+public final class Containers {
   /** The {@code env} binary, used to set variables for the server process only. */
   static final String ENV = "/usr/bin/env";
 
@@ -56,9 +56,7 @@ final class Containers {
         "KAFKA_HEAP_OPTS=-Xmx128m",
         "/bin/sh",
         MountPaths.config(FormatScript.SCRIPT_KEY)));
-    if (Volumes.hasCopy(cluster)) {
-      container.setArgs(List.of(MountPaths.COPY));
-    }
+    container.setArgs(List.of(MountPaths.COPY));
     container.setVolumeMounts(Volumes.mountsOfFormat(cluster, pool));
     container.setResources(
         resources(Map.of("cpu", "100m", "memory", "256Mi"), Map.of("memory", "256Mi")));
@@ -88,15 +86,15 @@ final class Containers {
     command.add(GC_LOG);
     command.add("KAFKA_LOG4J_OPTS=" + LoggingFile.of(cluster).jvmOption());
     List<String> options = new ArrayList<>();
-    if (Probes.hasAgent(cluster, pool)) {
+    if (Probes.waitsForReplicas(cluster, pool)) {
       options.add(Probes.agent());
     }
     options.addAll(pool.jvmOptions());
     if (!options.isEmpty()) {
       command.add("KAFKA_OPTS=" + jvmOptions(options));
     }
-    if (cluster.reloadsCertificates()) {
-      command.add("CLASSPATH=" + MountPaths.config(FormatScript.PROGRAM_KEY));
+    if (cluster.security().isPresent()) {
+      command.add("CLASSPATH=" + MountPaths.config(Program.NODE.fileName()));
     }
     command.add(cluster.image().kind().tool("kafka-server-start"));
     return command;
@@ -105,7 +103,7 @@ final class Containers {
   private static List<String> arguments(Cluster cluster, Pool pool) {
     List<String> arguments = new ArrayList<>();
     arguments.add(MountPaths.config(ConfigMapRenderer.propertiesKey("$(POD_NAME)")));
-    if (cluster.reloadsCertificates()) {
+    if (cluster.security().isPresent()) {
       SecurityOptions.reloading(Volumes.withOwnCertificate(cluster, pool))
           .forEach((name, value) -> arguments.add("--override=" + name + "=" + value));
     }
@@ -146,9 +144,7 @@ final class Containers {
   private static Container container(String name, Cluster cluster) {
     Container container = ofImage(name, cluster);
     container.setEnv(List.of(podName()));
-    if (cluster.defaults().since(Defaults.Level.THIRD)) {
-      container.setTerminationMessagePolicy("FallbackToLogsOnError");
-    }
+    container.setTerminationMessagePolicy("FallbackToLogsOnError");
     return container;
   }
 
@@ -190,7 +186,8 @@ final class Containers {
     return port;
   }
 
-  static ResourceRequirements resources(Map<String, String> requests, Map<String, String> limits) {
+  public static ResourceRequirements resources(
+      Map<String, String> requests, Map<String, String> limits) {
     ResourceRequirements resources = new ResourceRequirements();
     resources.setRequests(quantities(requests));
     resources.setLimits(quantities(limits));

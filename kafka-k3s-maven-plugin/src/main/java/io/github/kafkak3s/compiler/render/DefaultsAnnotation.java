@@ -7,22 +7,22 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /**
- * The annotations by which a bundle says what defaults it has: on its StatefulSets, not on their
- * pods, so that they restart none. The first level has none.
+ * The annotations that record the defaults of a bundle. They are on the StatefulSets, not on the
+ * pod templates, so changing them restarts no pod. Level 1 has no annotations.
  */
 public final class DefaultsAnnotation {
   private static final String LEVEL = "kafka-k3s/defaults";
   private static final String FORMED = "kafka-k3s/formed-with-defaults";
 
-  /** A line as the bundle writes it; a reader of YAML could not tell it beside merge markers. */
+  /** Matches a generated line. A YAML parser would fail on a file with merge conflict markers. */
   private static final Pattern LINE =
       Pattern.compile("(?m)^ {4}(" + LEVEL + "|" + FORMED + "): \"([0-9]{1,6})\"$");
 
   private DefaultsAnnotation() {}
 
-  /** Adds the annotations to an object, after its patches, where it is a StatefulSet. */
+  /** Adds the annotations to an already patched object, if it is a StatefulSet. */
   static void add(Defaults defaults, Map<String, Object> object) {
-    if (defaults.level() != Level.FIRST && "StatefulSet".equals(object.get("kind"))) {
+    if (defaults.level() != Level.INITIAL && "StatefulSet".equals(object.get("kind"))) {
       Annotations.add(object, LEVEL, Integer.toString(defaults.level().number()));
       if (defaults.formed() != defaults.level()) {
         Annotations.add(object, FORMED, Integer.toString(defaults.formed().number()));
@@ -30,9 +30,9 @@ public final class DefaultsAnnotation {
     }
   }
 
-  /** Returns the defaults of a StatefulSet's text as the bundle writes it. */
+  /** Reads the defaults from the text of a generated StatefulSet. */
   public static Defaults read(String statefulSet) {
-    Level level = Level.FIRST;
+    Level level = Level.INITIAL;
     Level formed = null;
     Matcher line = LINE.matcher(statefulSet);
     while (line.find()) {

@@ -7,7 +7,6 @@ import io.fabric8.kubernetes.api.model.PodSpec;
 import io.fabric8.kubernetes.api.model.SecretKeySelector;
 import io.fabric8.kubernetes.api.model.apps.Deployment;
 import io.github.kafkak3s.compiler.cluster.Cluster;
-import io.github.kafkak3s.compiler.cluster.Defaults;
 import io.github.kafkak3s.compiler.cluster.Listener;
 import io.github.kafkak3s.compiler.cluster.Metrics;
 import io.github.kafkak3s.compiler.cluster.SecurityOptions;
@@ -21,7 +20,7 @@ import java.util.stream.Collectors;
  * Renders the metrics exporter: an OpenTelemetry Collector that queries partition and consumer
  * group state and serves it to Prometheus.
  */
-final class ExporterRenderer {
+public final class ExporterRenderer {
   /** The conventional port of Kafka exporters. */
   static final int PORT = 9308;
 
@@ -73,12 +72,12 @@ final class ExporterRenderer {
       """;
 
   /** Labels each certificate metric with its broker, since all brokers share one certificate. */
-  private static final String TARGETS = "\n    resource_to_telemetry_conversion: {enabled: true}";
+  public static final String TARGETS = "\n    resource_to_telemetry_conversion: {enabled: true}";
 
   private ExporterRenderer() {}
 
   /** Returns the name of the Deployment. */
-  static String name(Cluster cluster) {
+  public static String name(Cluster cluster) {
     return cluster.name() + "-" + NAME;
   }
 
@@ -116,8 +115,7 @@ final class ExporterRenderer {
   }
 
   private static String configuration(Cluster cluster, Listener listener) {
-    boolean checksCertificates =
-        listener.isEncrypted() && cluster.defaults().since(Defaults.Level.FOURTH);
+    boolean checksCertificates = listener.isEncrypted();
     String receivers = checksCertificates ? "kafkametrics, tlscheck" : "kafkametrics";
     StringBuilder text = new StringBuilder(CONFIGURATION.formatted(
         PORT,
@@ -132,7 +130,7 @@ final class ExporterRenderer {
     if (listener.asksCertificate()) {
       file(text, "cert_file", "tls.crt");
       file(text, "key_file", "tls.key");
-      text.append(cluster.reloadsCertificates() ? "      reload_interval: 1m\n" : "");
+      text.append("      reload_interval: 1m\n");
     } else if (listener.asksPassword()) {
       text.append(SASL.formatted(Metrics.USER, PASSWORD));
     }

@@ -1,34 +1,27 @@
 package io.github.kafkak3s.compiler.render;
 
 import io.github.kafkak3s.compiler.cluster.Cluster;
-import io.github.kafkak3s.compiler.cluster.Defaults;
 import io.github.kafkak3s.compiler.cluster.Pool;
 import io.github.kafkak3s.compiler.cluster.Storage;
 import io.github.kafkak3s.compiler.spec.KafkaSpec;
 import io.github.kafkak3s.compiler.spec.Located;
 import io.github.kafkak3s.core.diagnostics.Resources;
 import io.github.kafkak3s.core.kafka.Role;
-import java.util.Base64;
 import java.util.TreeSet;
 import java.util.stream.Collectors;
 
 /**
  * Renders the init container's {@code format.sh} and its inputs: the format policy and the program
  * that decides whether a controller may format an empty disk. If the policy is unreadable,
- * controllers do not format. The script needs only POSIX sh, {@code cp}, {@code grep} and {@code
- * tee}, which both images have.
+ * controllers do not format. The script needs only POSIX sh, {@code cp}, {@code grep} and
+ * {@code tee}, which both images have.
  *
  * <p>Changing these files does not restart pods: formatted disks do not need them, and a pod that
  * is waiting to format rereads them.
  */
-final class FormatScript {
-  static final String SCRIPT_KEY = "format.sh";
+public final class FormatScript {
+  public static final String SCRIPT_KEY = "format.sh";
   static final String POLICY_KEY = "format.policy";
-
-  /** The ConfigMap key of the jar with the classes of the {@code node} package. */
-  static final String PROGRAM_KEY = "node.jar";
-
-  private static final String PROGRAMS = "/io/github/kafkak3s/node/";
 
   private static final String TEMPLATE = Resources.text(FormatScript.class, "format.sh");
 
@@ -38,9 +31,6 @@ final class FormatScript {
 
   /** The script for clusters in which only the format policy decides. */
   private static final String BY_POLICY = Resources.text(FormatScript.class, "format-by-policy.sh");
-
-  /** The script for the oldest defaults, which does not inspect a disk's other contents. */
-  private static final String FIRST = Resources.text(FormatScript.class, "format-first.sh");
 
   /**
    * The script prologue for pods that keep a copy of their config. Pods with older defaults pass no
@@ -77,15 +67,20 @@ final class FormatScript {
 
   /** Returns the script for the nodes of a pool. */
   static String script(Cluster cluster, Pool pool) {
+    String template =
+        template(cluster, pool).replace("@restarted@", RESTARTED).replace("@exec@", "");
+    return fill(template + COPY, cluster, pool);
+  }
+
+  /** Replaces the placeholders for paths, tools and arguments in a script template. */
+  public static String fill(String template, Cluster cluster, Pool pool) {
     Storage storage = pool.storage();
     boolean isDynamic = cluster.hasDynamicQuorum();
-    boolean hasCopy = Volumes.hasCopy(cluster);
+
     String version =
         cluster.metadataVersion().map(" --release-version="::concat).orElse("");
-    return (template(cluster, pool) + (hasCopy ? COPY : ""))
-        .replace("@restarted@", hasCopy ? RESTARTED : "")
+    return template
         .replace("@formatted@", formatted(storage))
-        .replace("@exec@", hasCopy ? "" : "exec ")
         .replace("@config@", MountPaths.CONFIG)
         .replace("@policy@", POLICY_KEY)
         .replace("@volume@", Storage.mountPath(storage.claimNames().get(0)))
@@ -105,24 +100,18 @@ final class FormatScript {
         .collect(Collectors.joining());
   }
 
-  private static String template(Cluster cluster, Pool pool) {
+  public static String template(Cluster cluster, Pool pool) {
     if (cluster.formsItself()) {
       return TEMPLATE.replace("@controller@", isProgram(cluster, pool) ? CONTROLLER : "");
     }
-    return cluster.defaults().since(Defaults.Level.THIRD) ? BY_POLICY : FIRST;
+    return BY_POLICY;
   }
 
   /**
    * Returns whether the pool's pods run the program that decides if an empty disk may be formatted.
    */
-  static boolean isProgram(Cluster cluster, Pool pool) {
+  public static boolean isProgram(Cluster cluster, Pool pool) {
     return cluster.formsItself() && pool.has(Role.CONTROLLER);
-  }
-
-  /** Returns the node jar in base64. */
-  static String program(Cluster cluster) {
-    String file = cluster.defaults().since(Defaults.Level.SEVENTH) ? PROGRAM_KEY : "node-6.jar";
-    return Base64.getEncoder().encodeToString(Resources.bytes(FormatScript.class, PROGRAMS + file));
   }
 
   /**

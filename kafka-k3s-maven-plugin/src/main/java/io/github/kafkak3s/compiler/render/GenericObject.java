@@ -13,10 +13,10 @@ import java.util.Map;
  * Creates untyped Kubernetes objects, to avoid depending on and loading a model library for a
  * single object.
  */
-final class GenericObject {
+public final class GenericObject {
   private GenericObject() {}
 
-  static GenericKubernetesResource of(
+  public static GenericKubernetesResource of(
       String apiVersion, String kind, ObjectMeta metadata, Map<String, Object> spec) {
     GenericKubernetesResource object = new GenericKubernetesResource();
     object.setApiVersion(apiVersion);
@@ -39,7 +39,7 @@ final class GenericObject {
   }
 
   /** Parses a spec from one of the plugin's YAML resources. */
-  static Map<String, Object> spec(String text) {
+  public static Map<String, Object> spec(String text) {
     YamlNode spec =
         YamlReader.readOne("spec", text, YamlLimits.LANGUAGE, new Findings()).orElseThrow();
     return Annotations.copyOf((Map<?, ?>) YamlTrees.of(spec));

@@ -27,9 +27,9 @@ public final class ImageList {
   }
 
   /**
-   * Expands an image reference as a container runtime does: {@code nginx} becomes {@code
-   * docker.io/library/nginx:latest}. The first segment is a registry if it has a dot or a port, or
-   * is {@code localhost}.
+   * Expands an image reference as a container runtime does: {@code nginx} becomes
+   * {@code docker.io/library/nginx:latest}. The first segment is a registry if it has a dot or a
+   * port, or is {@code localhost}.
    */
   static String qualified(String reference) {
     int slash = reference.indexOf('/');

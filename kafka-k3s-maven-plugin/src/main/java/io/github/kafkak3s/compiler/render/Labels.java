@@ -16,13 +16,13 @@ import java.util.Optional;
  * labels, because Kubernetes copies a StatefulSet's selector to its PVCs and Argo CD's label
  * tracking prunes by {@code app.kubernetes.io/instance}.
  */
-final class Labels {
+public final class Labels {
   /** The labels of the Namespace. */
   static final Map<String, String> OF_NAMESPACE =
       Map.of("app.kubernetes.io/managed-by", "kafka-k3s");
 
   /** The label of the provisioner pod. */
-  static final String PROVISION = "kafka-k3s/provision";
+  public static final String PROVISION = "kafka-k3s/provision";
 
   /** The label of the metrics exporter pod. */
   static final String EXPORTER = "kafka-k3s/exporter";
@@ -38,7 +38,7 @@ final class Labels {
    * Returns the metadata of a namespaced object, with the generated labels followed by the user's
    * labels and annotations.
    */
-  static ObjectMeta metadata(Cluster cluster, String name) {
+  public static ObjectMeta metadata(Cluster cluster, String name) {
     ObjectMeta metadata = new ObjectMeta();
     metadata.setName(name);
     metadata.setNamespace(cluster.namespace());
@@ -48,7 +48,7 @@ final class Labels {
   }
 
   /** Returns the labels shared by all objects and pods. */
-  static Map<String, String> common(Cluster cluster) {
+  public static Map<String, String> common(Cluster cluster) {
     Map<String, String> labels = new LinkedHashMap<>();
     labels.put("app.kubernetes.io/name", "kafka");
     labels.put("app.kubernetes.io/instance", cluster.name());
@@ -71,7 +71,7 @@ final class Labels {
   /**
    * Returns the labels of a provisioner or exporter pod. Kafka node selectors do not match them.
    */
-  static Map<String, String> ofHelper(Cluster cluster, String helper) {
+  public static Map<String, String> ofHelper(Cluster cluster, String helper) {
     Map<String, String> labels = common(cluster);
     labels.put(helper, YES);
     return labels;
@@ -96,7 +96,7 @@ final class Labels {
    * Returns the labels that select the Kafka nodes with a role, or all Kafka nodes if the role is
    * empty.
    */
-  static Map<String, String> selectingNodes(Cluster cluster, Optional<Role> role) {
+  public static Map<String, String> selectingNodes(Cluster cluster, Optional<Role> role) {
     return selecting(cluster, role.isPresent() ? of(role.get()) : NODE, YES);
   }
 
@@ -107,7 +107,7 @@ final class Labels {
   }
 
   /** Adds the user's entries to the generated entries without overriding any. */
-  static Map<String, String> withOwn(Map<String, String> ours, Map<String, String> users) {
+  public static Map<String, String> withOwn(Map<String, String> ours, Map<String, String> users) {
     for (Map.Entry<String, String> entry : users.entrySet()) {
       ours.putIfAbsent(entry.getKey(), entry.getValue());
     }

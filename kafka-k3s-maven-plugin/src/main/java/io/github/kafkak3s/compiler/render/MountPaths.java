@@ -1,9 +1,9 @@
 package io.github.kafkak3s.compiler.render;
 
 /** Mount paths inside the containers, shared by the pod template and the generated scripts. */
-final class MountPaths {
+public final class MountPaths {
   /** The pool's ConfigMap. The Kafka container mounts the pod's copy here instead. */
-  static final String CONFIG = "/etc/kafka-k3s";
+  public static final String CONFIG = "/etc/kafka-k3s";
 
   /** The directory to which the init container copies the ConfigMap. */
   static final String COPY = "/etc/kafka-k3s-copy";
@@ -18,12 +18,12 @@ final class MountPaths {
   static final String LOGS = "/var/log/kafka";
 
   /** Scratch space: native libraries of the compression codecs, hsperfdata. */
-  static final String TMP = "/tmp";
+  public static final String TMP = "/tmp";
 
   private MountPaths() {}
 
   /** Returns the path of a key of the pool's ConfigMap. */
-  static String config(String key) {
+  public static String config(String key) {
     return CONFIG + "/" + key;
   }
 }

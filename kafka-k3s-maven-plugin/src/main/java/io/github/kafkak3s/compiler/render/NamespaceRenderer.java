@@ -3,25 +3,23 @@ package io.github.kafkak3s.compiler.render;
 import io.fabric8.kubernetes.api.model.Namespace;
 import io.fabric8.kubernetes.api.model.ObjectMeta;
 import io.github.kafkak3s.compiler.cluster.Cluster;
-import io.github.kafkak3s.compiler.cluster.Defaults;
 import java.util.LinkedHashMap;
 import java.util.Map;
 
 /**
  * Renders the Namespace. Argo CD and Flux must not prune it, because that would delete the PVCs and
- * the brokers' data. It has no cluster label, since several clusters may share it. The {@code
- * restricted} Pod Security level is enforced only if the name suggests a dedicated Kafka namespace;
- * in a shared namespace it could block other pods at their next start.
+ * the brokers' data. It has no cluster label, since several clusters may share it. The
+ * {@code restricted} Pod Security level is enforced only if the name suggests a dedicated Kafka
+ * namespace; in a shared namespace it could block other pods at their next start.
  */
 final class NamespaceRenderer {
   private NamespaceRenderer() {}
 
   static Namespace render(Cluster cluster) {
-    boolean isFirst = !cluster.defaults().since(Defaults.Level.THIRD);
-    Map<String, String> labels =
-        isFirst ? Labels.common(cluster) : new LinkedHashMap<>(Labels.OF_NAMESPACE);
+
+    Map<String, String> labels = new LinkedHashMap<>(Labels.OF_NAMESPACE);
     for (String mode : new String[] {"enforce", "audit", "warn"}) {
-      if (isFirst || !mode.equals("enforce") || isKafkas(cluster)) {
+      if (!mode.equals("enforce") || isKafkas(cluster)) {
         labels.put("pod-security.kubernetes.io/" + mode, "restricted");
       }
     }

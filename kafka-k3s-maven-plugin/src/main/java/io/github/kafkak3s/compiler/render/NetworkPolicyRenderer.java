@@ -8,7 +8,6 @@ import io.fabric8.kubernetes.api.model.networking.v1.NetworkPolicyPeer;
 import io.fabric8.kubernetes.api.model.networking.v1.NetworkPolicyPort;
 import io.fabric8.kubernetes.api.model.networking.v1.NetworkPolicySpec;
 import io.github.kafkak3s.compiler.cluster.Cluster;
-import io.github.kafkak3s.compiler.cluster.Defaults;
 import io.github.kafkak3s.compiler.cluster.Listener;
 import io.github.kafkak3s.compiler.cluster.Metrics;
 import java.util.ArrayList;
@@ -90,7 +89,7 @@ final class NetworkPolicyRenderer {
 
   private static List<NetworkPolicyPeer> clients(Cluster cluster, LabelSelector nodes) {
     List<NetworkPolicyPeer> clients = peers(cluster.clientNamespaces());
-    if (!cluster.clientNamespaces().isEmpty() && cluster.defaults().since(Defaults.Level.FOURTH)) {
+    if (!cluster.clientNamespaces().isEmpty()) {
       // Kafka's command-line tools in the pods connect as clients.
       clients.add(peer(nodes));
     }

@@ -17,8 +17,8 @@ import java.util.Map;
  * model's field names match the API, which avoids a JSON mapper that would take longer to load than
  * the rest of {@code generate}.
  *
- * <p>Nulls, empty lists and empty maps are omitted. Empty objects are kept, because {@code
- * emptyDir: {}} and {@code namespaceSelector: {}} are meaningful.
+ * <p>Nulls, empty lists and empty maps are omitted. Empty objects are kept, because
+ * {@code emptyDir: {}} and {@code namespaceSelector: {}} are meaningful.
  */
 final class ObjectTree {
   private static final String MORE = "additionalProperties";

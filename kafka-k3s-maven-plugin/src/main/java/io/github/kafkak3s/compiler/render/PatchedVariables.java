@@ -20,7 +20,7 @@ import java.util.function.Function;
  * reported.
  *
  * @param addsLists whether to append list-valued variables; false for older defaults, to avoid
- * restarting pods
+ *     restarting pods
  */
 record PatchedVariables(boolean addsLists, Findings findings) {
   /** The separator of each list-valued variable. */

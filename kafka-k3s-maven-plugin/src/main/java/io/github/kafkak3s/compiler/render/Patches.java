@@ -3,7 +3,6 @@ package io.github.kafkak3s.compiler.render;
 import static io.github.kafkak3s.core.diagnostics.InputRules.PATCH_FAILED;
 import static io.github.kafkak3s.core.diagnostics.InputRules.UNKNOWN_ENVIRONMENT;
 
-import io.github.kafkak3s.compiler.cluster.Defaults;
 import io.github.kafkak3s.compiler.spec.PatchOperation;
 import io.github.kafkak3s.compiler.spec.PatchOperation.Kind;
 import io.github.kafkak3s.core.diagnostics.Finding;
@@ -42,8 +41,8 @@ final class Patches {
   private final PatchedVariables variables;
   private final Set<String> rendered = new LinkedHashSet<>();
 
-  Patches(List<ObjectPatch> all, Defaults defaults, Findings findings) {
-    this.variables = new PatchedVariables(defaults.since(Defaults.Level.SEVENTH), findings);
+  Patches(List<ObjectPatch> all, boolean appendsVariables, Findings findings) {
+    this.variables = new PatchedVariables(appendsVariables, findings);
     this.all = all;
     this.findings = findings;
   }
@@ -191,8 +190,8 @@ final class Patches {
   }
 
   /**
-   * Rejects added or replaced values that cannot be written to a manifest, such as null. A {@code
-   * test} operation may use any value.
+   * Rejects added or replaced values that cannot be written to a manifest, such as null. A
+   * {@code test} operation may use any value.
    */
   private static void refuseUnwritable(PatchOperation operation) throws JsonPatch.Failure {
     if (operation.kind() == Kind.ADD || operation.kind() == Kind.REPLACE) {

@@ -10,7 +10,6 @@ import io.fabric8.kubernetes.api.model.PodAntiAffinity;
 import io.fabric8.kubernetes.api.model.PodSpec;
 import io.fabric8.kubernetes.api.model.WeightedPodAffinityTerm;
 import io.github.kafkak3s.compiler.cluster.Cluster;
-import io.github.kafkak3s.compiler.cluster.Defaults;
 import io.github.kafkak3s.compiler.cluster.Pool;
 import io.github.kafkak3s.compiler.spec.Located;
 import io.github.kafkak3s.compiler.spec.PodSpecFields;
@@ -23,7 +22,7 @@ import java.util.Optional;
 import java.util.TreeSet;
 
 /** Renders the scheduling constraints that select the Kubernetes nodes for a pod. */
-final class Placement {
+public final class Placement {
   static final String TOLERATIONS = "tolerations";
   private static final String NO_EXECUTE = "NoExecute";
 
@@ -37,9 +36,14 @@ final class Placement {
 
   /** Returns the pool's zone affinity and pod anti-affinity, or null if it has neither. */
   static Affinity affinity(Cluster cluster, Pool pool) {
+    return affinity(cluster, pool, rolesToSpread(cluster, pool));
+  }
+
+  /** Returns the affinity with an anti-affinity term for each of the given roles. */
+  public static Affinity affinity(Cluster cluster, Pool pool, List<Role> roles) {
     Optional<String> written = pool.spec().given(PoolSpec.ZONE);
     NodeAffinity zone = written.isPresent() ? inZone(written.get()) : null;
-    PodAntiAffinity apart = apart(cluster, pool);
+    PodAntiAffinity apart = apart(cluster, pool, roles);
     if (zone == null && apart == null) {
       return null;
     }
@@ -85,13 +89,13 @@ final class Placement {
     return affinity;
   }
 
-  private static PodAntiAffinity apart(Cluster cluster, Pool pool) {
+  private static PodAntiAffinity apart(Cluster cluster, Pool pool, List<Role> roles) {
     PoolSpec.Spread spread = pool.spec().value(PoolSpec.SPREAD);
     if (spread == PoolSpec.Spread.NONE) {
       return null;
     }
     List<PodAffinityTerm> terms = new ArrayList<>();
-    for (Role role : rolesToSpread(cluster, pool)) {
+    for (Role role : roles) {
       terms.add(notWith(cluster, role));
     }
     PodAntiAffinity affinity = new PodAntiAffinity();
@@ -111,9 +115,9 @@ final class Placement {
    */
   private static List<Role> rolesToSpread(Cluster cluster, Pool pool) {
     List<Role> roles = new ArrayList<>(new TreeSet<>(pool.roles()));
-    boolean withFirst = !cluster.defaults().since(Defaults.Level.SECOND);
+
     for (Pool any : cluster.pools()) {
-      if (!any.has(Role.BROKER) || withFirst && !any.has(Role.CONTROLLER)) {
+      if (!any.has(Role.BROKER)) {
         return roles;
       }
     }

@@ -20,7 +20,7 @@ import java.util.Map;
 import java.util.Optional;
 
 /** Renders pod templates that meet the {@code restricted} Pod Security Standard. */
-final class PodTemplateRenderer {
+public final class PodTemplateRenderer {
   static final String CHECKSUM = "kafka-k3s/config-sha256";
   private static final String RESTART = "kafka-k3s/restart";
 
@@ -58,7 +58,7 @@ final class PodTemplateRenderer {
     return spec;
   }
 
-  static PodTemplateSpec template(
+  public static PodTemplateSpec template(
       Map<String, String> labels, Map<String, String> annotations, PodSpec pod) {
     ObjectMeta metadata = new ObjectMeta();
     metadata.setLabels(labels);

@@ -9,11 +9,9 @@ import io.fabric8.kubernetes.api.model.apps.DeploymentSpec;
 import io.fabric8.kubernetes.api.model.apps.DeploymentStrategy;
 import io.fabric8.kubernetes.api.model.apps.RollingUpdateDeployment;
 import io.github.kafkak3s.compiler.cluster.Cluster;
-import io.github.kafkak3s.compiler.cluster.Defaults;
+import io.github.kafkak3s.compiler.cluster.Program;
 import io.github.kafkak3s.compiler.spec.PodSpecFields;
-import io.github.kafkak3s.core.diagnostics.Resources;
 import java.util.ArrayList;
-import java.util.Base64;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -25,11 +23,9 @@ import java.util.Map;
  * <p>The provisioner is an init container, and the pod idles afterwards. It therefore runs on every
  * state change, including a rollback, for which an already completed Job would not run again.
  */
-final class ProvisionRenderer {
-  static final String CONTAINER = "provision";
+public final class ProvisionRenderer {
+  public static final String CONTAINER = "provision";
 
-  private static final String PROGRAMS = "/io/github/kafkak3s/provision/";
-  private static final String PROGRAM_KEY = "provision.jar";
   private static final String MAIN_CLASS = "io.github.kafkak3s.provision.Provision";
 
   private static final int MAX_COPY_SECONDS = 7 * 24 * 60 * 60;
@@ -37,7 +33,7 @@ final class ProvisionRenderer {
   private ProvisionRenderer() {}
 
   /** Returns the name of the Deployment and of the ConfigMap with the desired state. */
-  static String name(Cluster cluster) {
+  public static String name(Cluster cluster) {
     return cluster.name() + "-provision";
   }
 
@@ -48,28 +44,20 @@ final class ProvisionRenderer {
 
   /** Returns the name of the ConfigMap with the provisioner jar. */
   static String programName(Cluster cluster) {
-    return name(cluster) + "-program";
+    return ProgramRenderer.name(cluster, Program.PROVISION);
   }
 
   /** Returns the ConfigMaps that the Deployment mounts. */
   static List<ConfigMap> configMaps(Cluster cluster) {
     List<ConfigMap> maps = new ArrayList<>();
-    boolean isNew = cluster.defaults().provisioning().compareTo(Defaults.Level.SIXTH) >= 0;
-    maps.add(program(cluster, isNew ? PROGRAM_KEY : "provision-5.jar"));
+    maps.add(ProgramRenderer.render(cluster, Program.PROVISION));
     for (String part : ProvisionState.parts(cluster)) {
       maps.add(state(cluster, maps.size() - 1, part));
     }
     return maps;
   }
 
-  static ConfigMap program(Cluster cluster, String file) {
-    ConfigMap map = ConfigMapRenderer.of(cluster, programName(cluster), Map.of());
-    byte[] program = Resources.bytes(ProvisionRenderer.class, PROGRAMS + file);
-    map.setBinaryData(Map.of(PROGRAM_KEY, Base64.getEncoder().encodeToString(program)));
-    return map;
-  }
-
-  static ConfigMap state(Cluster cluster, int part, String text) {
+  public static ConfigMap state(Cluster cluster, int part, String text) {
     Map<String, String> data = new LinkedHashMap<>();
     data.put(ProvisionState.STATE_KEY, text);
     if (part == 0) {
@@ -108,16 +96,14 @@ final class ProvisionRenderer {
     DeploymentSpec spec = deployment.getSpec();
     spec.setStrategy(new DeploymentStrategy(update, "RollingUpdate"));
     spec.setRevisionHistoryLimit(1);
-    if (cluster.hasGrown() || cluster.defaults().since(Defaults.Level.FIFTH)) {
-      // Copying records can take hours and Secrets can arrive late. Neither should fail the
-      // rollout.
-      spec.setProgressDeadlineSeconds(MAX_COPY_SECONDS);
-    }
+
+    // Copying records can take hours and Secrets can arrive late. Neither should fail the rollout.
+    spec.setProgressDeadlineSeconds(MAX_COPY_SECONDS);
     return deployment;
   }
 
   /** Returns the provisioner's pod spec, without containers. */
-  static PodSpec pod(Cluster cluster, List<String> states, String program) {
+  public static PodSpec pod(Cluster cluster, List<String> states, String program) {
     PodSpec spec = PodTemplateRenderer.restricted(cluster);
     Placement.passOn(PodSpecFields.ofProvision(cluster.spec()), spec);
     spec.setVolumes(Volumes.ofProvision(cluster, states, program));
@@ -129,7 +115,7 @@ final class ProvisionRenderer {
    *
    * @param state the path of the desired state
    */
-  static Container container(Cluster cluster, String state) {
+  public static Container container(Cluster cluster, String state) {
     Container container = Containers.ofImage(CONTAINER, cluster);
     container.setTerminationMessagePolicy("FallbackToLogsOnError");
     container.setCommand(List.of(
@@ -137,7 +123,7 @@ final class ProvisionRenderer {
         "LOG_DIR=" + MountPaths.TMP,
         "KAFKA_HEAP_OPTS=-Xmx64m",
         "KAFKA_JVM_PERFORMANCE_OPTS=-XX:+UseSerialGC -XX:TieredStopAtLevel=1",
-        "CLASSPATH=" + MountPaths.PROGRAM + "/" + PROGRAM_KEY,
+        "CLASSPATH=" + MountPaths.PROGRAM + "/" + Program.PROVISION.fileName(),
         cluster.image().kind().tool("kafka-run-class"),
         MAIN_CLASS));
     List<String> arguments = new ArrayList<>();

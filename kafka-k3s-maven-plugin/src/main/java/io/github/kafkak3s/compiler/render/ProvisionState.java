@@ -15,9 +15,9 @@ import java.util.List;
 import java.util.Map;
 
 /** Renders the provisioner's input files: the desired state and the client properties. */
-final class ProvisionState {
-  static final String STATE_KEY = "cluster.state";
-  static final String CLIENT_KEY = "client.properties";
+public final class ProvisionState {
+  public static final String STATE_KEY = "cluster.state";
+  public static final String CLIENT_KEY = "client.properties";
 
   private static final String MIN_ISR = "min.insync.replicas";
   private static final int MAX_SERVERS = 3;
@@ -44,7 +44,7 @@ final class ProvisionState {
   }
 
   /** Returns the complete desired state as text. */
-  static String text(Cluster cluster) {
+  public static String text(Cluster cluster) {
     StringBuilder text = new StringBuilder(
         "# The desired state of the cluster. Anything that is not listed here is left as it is.\n");
     // From Kafka 4.1, a running cluster only picks this up as a dynamic default. If pools differ,

@@ -1,5 +1,7 @@
 package io.github.kafkak3s.compiler.render;
 
+import io.github.kafkak3s.core.yaml.YamlWriter;
+import io.github.kafkak3s.manifests.bundle.CanonicalOrder;
 import java.util.Map;
 
 /**
@@ -8,4 +10,11 @@ import java.util.Map;
  * @param fileName the output file name, without a directory
  * @param tree the object as maps, lists and scalars; quantities are strings
  */
-public record RenderedObject(String fileName, Map<String, Object> tree) {}
+public record RenderedObject(String fileName, Map<String, Object> tree) {
+  /** Returns the object as YAML. */
+  public String text() {
+    StringBuilder comment = new StringBuilder();
+    ProgramRenderer.comment(tree).lines().forEach(line -> comment.append("# " + line + "\n"));
+    return comment + YamlWriter.write(CanonicalOrder.of(tree));
+  }
+}

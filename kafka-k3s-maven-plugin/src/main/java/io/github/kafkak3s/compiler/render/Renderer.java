@@ -2,12 +2,12 @@ package io.github.kafkak3s.compiler.render;
 
 import io.fabric8.kubernetes.api.model.ConfigMap;
 import io.fabric8.kubernetes.api.model.HasMetadata;
-import io.fabric8.kubernetes.api.model.KubernetesResource;
 import io.github.kafkak3s.compiler.cluster.Budget;
 import io.github.kafkak3s.compiler.cluster.Cluster;
 import io.github.kafkak3s.compiler.cluster.Listener;
 import io.github.kafkak3s.compiler.cluster.Metrics;
 import io.github.kafkak3s.compiler.cluster.Pool;
+import io.github.kafkak3s.compiler.cluster.Program;
 import io.github.kafkak3s.compiler.cluster.Security;
 import io.github.kafkak3s.compiler.spec.KafkaSpec;
 import io.github.kafkak3s.compiler.spec.MetricsSpec;
@@ -20,6 +20,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.Optional;
 
 /**
  * Renders a cluster's Kubernetes objects, applies the user's patches, and adds checksums and
@@ -30,9 +31,11 @@ public final class Renderer {
 
   private final Cluster cluster;
   private final Patches patches;
+  private final Compatibility compatibility;
   private final List<RenderedObject> rendered = new ArrayList<>();
 
-  private Renderer(Cluster cluster, Patches patches) {
+  private Renderer(Cluster cluster, Patches patches, Compatibility compatibility) {
+    this.compatibility = compatibility;
     this.cluster = cluster;
     this.patches = patches;
   }
@@ -42,11 +45,20 @@ public final class Renderer {
    *
    * @param patches the JSON patches to apply, in order
    * @param findings receives errors for missing patch targets (KK0010) and failed operations
-   * (KK0011)
+   *     (KK0011)
    */
   public static List<RenderedObject> render(
       Cluster cluster, List<ObjectPatch> patches, Findings findings) {
-    Renderer renderer = new Renderer(cluster, new Patches(patches, cluster.defaults(), findings));
+    return render(cluster, patches, Compatibility.NONE, findings);
+  }
+
+  /** Returns a cluster's objects, adjusted for a bundle with older defaults. */
+  public static List<RenderedObject> render(
+      Cluster cluster, List<ObjectPatch> patches, Compatibility compatibility, Findings findings) {
+    Renderer renderer = new Renderer(
+        cluster,
+        new Patches(patches, compatibility.appendsPatchedVariables(), findings),
+        compatibility);
     renderer.renderAll();
     renderer.patches.reportWithoutTarget();
     return List.copyOf(renderer.rendered);
@@ -67,20 +79,25 @@ public final class Renderer {
       ExternalAccessRenderer.services(cluster, listener).forEach(this::add);
       ExternalAccessRenderer.route(cluster, listener).ifPresent(this::add);
     }
+    if (ProgramRenderer.needsNodeJar(cluster)) {
+      // The dot keeps this file name distinct from the file names of pools.
+      add(
+          cluster.name() + "-" + Program.NODE.fileName(),
+          ProgramRenderer.render(cluster, Program.NODE));
+    }
     for (Pool pool : cluster.pools()) {
       String checksum = addConfigMap(pool);
-      add(StatefulSetRenderer.render(cluster, pool, checksum));
+      add(
+          pool.objectName(),
+          patches.applyTo(
+              tree(StatefulSetRenderer.render(cluster, pool, checksum), Optional.of(pool))));
     }
     cluster
         .security()
         .filter(security -> security.issuer().isPresent())
         .ifPresent(this::addCertificates);
     cluster.metrics().ifPresent(this::addMetrics);
-    if (cluster.isProvisioned() && cluster.defaults().hasProvisionJob()) {
-      String program = addByContent(ProvisionJobRenderer.program(cluster));
-      String state = addByContent(ProvisionJobRenderer.state(cluster));
-      addByContent(ProvisionJobRenderer.job(cluster, state, program));
-    } else if (cluster.isProvisioned()) {
+    if (cluster.isProvisioned() && !compatibility.replaceProvisioner(this::addByContent)) {
       addProvision();
     }
     if (cluster.hasAdmissionPolicy()) {
@@ -94,7 +111,7 @@ public final class Renderer {
     List<String> states = new ArrayList<>();
     for (ConfigMap map : ProvisionRenderer.configMaps(cluster)) {
       String name = map.getMetadata().getName();
-      Map<String, Object> patched = patches.applyTo(ObjectTree.of(map));
+      Map<String, Object> patched = patches.applyTo(tree(map, Optional.empty()));
       checksum.add(YamlWriter.write(CanonicalOrder.of(patched)));
       add(name, patched);
       if (!name.equals(ProvisionRenderer.programName(cluster))) {
@@ -131,8 +148,8 @@ public final class Renderer {
    * Adds an object with its content hash appended to its name, and returns that name. The file name
    * and patch targets use the name without the hash.
    */
-  private String addByContent(KubernetesResource object) {
-    Map<String, Object> tree = new LinkedHashMap<>(patches.applyTo(ObjectTree.of(object)));
+  private String addByContent(HasMetadata object) {
+    Map<String, Object> tree = new LinkedHashMap<>(patches.applyTo(tree(object, Optional.empty())));
     Map<String, Object> metadata = Annotations.copyOf((Map<?, ?>) tree.get("metadata"));
     String name = (String) metadata.get("name");
     String hash = new Checksum().add(YamlWriter.write(CanonicalOrder.of(tree))).hex();
@@ -145,10 +162,10 @@ public final class Renderer {
 
   /** Adds a pool's ConfigMap and returns its checksum after patching. */
   private String addConfigMap(Pool pool) {
-    Map<String, Object> map = ObjectTree.of(ConfigMapRenderer.render(cluster, pool));
+    Map<String, Object> map = tree(ConfigMapRenderer.render(cluster, pool), Optional.of(pool));
     Map<String, Object> patched = patches.applyTo(map);
     add(pool.objectName(), patched);
-    return ConfigChecksum.of(cluster, pool, map, patched);
+    return ConfigChecksum.of(cluster, pool, map, patched, compatibility.checksumsFormatScript());
   }
 
   /** Adds an object in a file named after it. */
@@ -156,8 +173,15 @@ public final class Renderer {
     add(object.getMetadata().getName(), object);
   }
 
-  private void add(String owner, KubernetesResource object) {
-    add(owner, patches.applyTo(ObjectTree.of(object)));
+  private void add(String owner, HasMetadata object) {
+    if (compatibility.includes(object)) {
+      add(owner, patches.applyTo(tree(object, Optional.empty())));
+    }
+  }
+
+  private Map<String, Object> tree(HasMetadata object, Optional<Pool> pool) {
+    compatibility.adjust(object, pool);
+    return ObjectTree.of(object);
   }
 
   private void add(String owner, Map<String, Object> patched) {
@@ -168,7 +192,7 @@ public final class Renderer {
       StoppedPods.apply(tree);
     }
     if (cluster.hasAdmissionPolicy()) {
-      AdmissionPolicyRenderer.annotate(cluster, tree);
+      AdmissionPolicyRenderer.annotate(cluster, compatibility, tree);
     }
     String kind = String.valueOf(tree.get("kind")).toLowerCase(Locale.ROOT);
     rendered.add(new RenderedObject(owner + "-" + kind + ".yaml", tree));

@@ -5,7 +5,6 @@ import io.fabric8.kubernetes.api.model.Service;
 import io.fabric8.kubernetes.api.model.ServicePort;
 import io.fabric8.kubernetes.api.model.ServiceSpec;
 import io.github.kafkak3s.compiler.cluster.Cluster;
-import io.github.kafkak3s.compiler.cluster.Defaults;
 import io.github.kafkak3s.compiler.cluster.Listener;
 import io.github.kafkak3s.core.kafka.Role;
 import java.util.List;
@@ -44,9 +43,7 @@ final class ServiceRenderer {
    */
   static void selectBrokers(Cluster cluster, ServiceSpec spec) {
     spec.setSelector(Labels.selectingNodes(cluster, Optional.of(Role.BROKER)));
-    if (cluster.defaults().since(Defaults.Level.FIFTH)) {
-      spec.setPublishNotReadyAddresses(true);
-    }
+    spec.setPublishNotReadyAddresses(true);
   }
 
   static String bootstrapName(Cluster cluster) {

@@ -11,11 +11,11 @@ import io.fabric8.kubernetes.api.model.Volume;
 import io.fabric8.kubernetes.api.model.VolumeMount;
 import io.fabric8.kubernetes.api.model.VolumeResourceRequirements;
 import io.github.kafkak3s.compiler.cluster.Cluster;
-import io.github.kafkak3s.compiler.cluster.Defaults;
 import io.github.kafkak3s.compiler.cluster.Exposure;
 import io.github.kafkak3s.compiler.cluster.Listener;
 import io.github.kafkak3s.compiler.cluster.Metrics;
 import io.github.kafkak3s.compiler.cluster.Pool;
+import io.github.kafkak3s.compiler.cluster.Program;
 import io.github.kafkak3s.compiler.cluster.Security;
 import io.github.kafkak3s.compiler.cluster.SecurityOptions;
 import io.github.kafkak3s.compiler.cluster.Storage;
@@ -33,8 +33,8 @@ import java.util.Map;
  * that a pod lacks until it restarts. The init container reads the ConfigMap directly, so a pod
  * that fails there picks up a corrected config.
  */
-final class Volumes {
-  static final String COPY = "config-copy";
+public final class Volumes {
+  public static final String COPY = "config-copy";
 
   private static final String CONFIG = "config";
   private static final String PROGRAM = "program";
@@ -48,7 +48,7 @@ final class Volumes {
   /** Returns the volumes of the pod template. The StatefulSet adds the PVC volumes. */
   static List<Volume> volumes(Cluster cluster, Pool pool) {
     List<Volume> volumes = new ArrayList<>();
-    volumes.add(configMap(CONFIG, pool.configMapName()));
+    volumes.add(config(cluster, pool));
     volumes.add(scratch(LOGS, "128Mi"));
     volumes.add(scratch(TMP, "64Mi"));
     cluster.security().ifPresent(security -> volumes.add(certificate(security)));
@@ -56,28 +56,30 @@ final class Volumes {
       String secret = listener.exposure().flatMap(Exposure::certificate).orElseThrow();
       volumes.add(volume(TLS + "-" + listener.portName(), "secret", Map.of("secretName", secret)));
     }
-    if (hasCopy(cluster)) {
-      // Added last so that the list indexes in patches stay valid. A ConfigMap holds at most 1 MiB.
-      volumes.add(scratch(COPY, "16Mi"));
-    }
+    // Added last so that the list indexes in patches stay valid. A ConfigMap holds at most 1 MiB.
+    volumes.add(scratch(COPY, "16Mi"));
     return volumes;
   }
 
-  /** Returns whether pods keep a copy of their ConfigMap. */
-  static boolean hasCopy(Cluster cluster) {
-    return cluster.defaults().since(Defaults.Level.SEVENTH);
+  /** Returns the pool's ConfigMap, together with {@code node.jar} if the pool runs it. */
+  private static Volume config(Cluster cluster, Pool pool) {
+    if (!ProgramRenderer.needsNodeJar(cluster, pool)) {
+      return configMap(CONFIG, pool.configMapName());
+    }
+    List<Object> sources = List.of(
+        Map.of("configMap", Map.of("name", pool.configMapName())),
+        Map.of("configMap", Map.of("name", ProgramRenderer.name(cluster, Program.NODE))));
+    return volume(CONFIG, "projected", Map.of("sources", sources));
   }
 
   static List<VolumeMount> mountsOfFormat(Cluster cluster, Pool pool) {
     List<VolumeMount> mounts = mounts(cluster, pool, CONFIG);
-    if (hasCopy(cluster)) {
-      mounts.add(mount(COPY, MountPaths.COPY));
-    }
+    mounts.add(mount(COPY, MountPaths.COPY));
     return mounts;
   }
 
   static List<VolumeMount> mountsOfKafka(Cluster cluster, Pool pool) {
-    return mounts(cluster, pool, hasCopy(cluster) ? COPY : CONFIG);
+    return mounts(cluster, pool, COPY);
   }
 
   private static List<VolumeMount> mounts(Cluster cluster, Pool pool, String config) {
@@ -201,7 +203,7 @@ final class Volumes {
     return mount;
   }
 
-  private static Volume configMap(String name, String map) {
+  public static Volume configMap(String name, String map) {
     ConfigMapVolumeSource source = new ConfigMapVolumeSource();
     source.setName(map);
     Volume volume = new Volume();
@@ -218,12 +220,11 @@ final class Volumes {
     List<PersistentVolumeClaim> claims = new ArrayList<>();
     for (String name : pool.storage().claimNames()) {
       PersistentVolumeClaim claim = claim(name, pool.storage());
-      if (cluster.defaults().since(Defaults.Level.FOURTH)) {
-        // Include the default status, because kubectl apply compares the list as a whole.
-        PersistentVolumeClaimStatus status = new PersistentVolumeClaimStatus();
-        status.setPhase("Pending");
-        claim.setStatus(status);
-      }
+
+      // Include the default status, because kubectl apply compares the list as a whole.
+      PersistentVolumeClaimStatus status = new PersistentVolumeClaimStatus();
+      status.setPhase("Pending");
+      claim.setStatus(status);
       claims.add(claim);
     }
     return claims;

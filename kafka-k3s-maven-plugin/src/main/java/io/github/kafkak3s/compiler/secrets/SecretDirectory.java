@@ -93,14 +93,14 @@ public final class SecretDirectory {
    * unchanged.
    *
    * @throws GeneralSecurityException if the cluster's existing Secrets have not been fetched, or
-   * the CA cannot sign
+   *     the CA cannot sign
    */
   public Result complete() throws IOException, GeneralSecurityException {
     Set<String> names = new HashSet<>(Set.of(secrets.authorityName()));
     for (String name : secrets.names()) {
       if (!names.add(name)) {
-        throw new GeneralSecurityException(
-            "the Secret " + name + " in tls.secret has the same name as the CA Secret or a user's Secret");
+        throw new GeneralSecurityException("the Secret " + name
+            + " in tls.secret has the same name as the CA Secret or a user's Secret");
       }
     }
     PrivateDirectory directory = PrivateDirectory.at(path);

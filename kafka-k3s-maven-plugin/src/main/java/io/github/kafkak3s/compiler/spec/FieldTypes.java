@@ -119,7 +119,8 @@ final class FieldTypes {
 
     @Override
     public String reference(Map<String, String> types) {
-      return ValueType.defined("a quantity", "a Kubernetes resource quantity, such as 500m, 512Mi or 10Gi", types);
+      return ValueType.defined(
+          "a quantity", "a Kubernetes resource quantity, such as 500m, 512Mi or 10Gi", types);
     }
   }
 

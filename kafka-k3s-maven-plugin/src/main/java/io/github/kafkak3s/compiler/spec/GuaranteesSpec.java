@@ -13,8 +13,11 @@ public final class GuaranteesSpec extends Fields<GuaranteesSpec> {
       "none",
       "The failures during which writes with acks=all must still succeed, including writes"
           + " to Kafka's internal topics.");
-  public static final Field<GuaranteesSpec, Failures> READS =
-      SHAPE.optional("reads", Failures.SHAPE, "none", "The failures during which every partition must stay readable.");
+  public static final Field<GuaranteesSpec, Failures> READS = SHAPE.optional(
+      "reads",
+      Failures.SHAPE,
+      "none",
+      "The failures during which every partition must stay readable.");
   public static final Field<GuaranteesSpec, Failures> DURABILITY = SHAPE.optional(
       "durability",
       Failures.SHAPE,
@@ -34,8 +37,7 @@ public final class GuaranteesSpec extends Fields<GuaranteesSpec> {
 
   /** The number of simultaneous failures to tolerate. */
   public static final class Failures extends Fields<Failures> {
-    static final RecordType<Failures> SHAPE =
-        new RecordType<>("failure counts", Failures::new);
+    static final RecordType<Failures> SHAPE = new RecordType<>("failure counts", Failures::new);
 
     public static final Field<Failures, Integer> NODES = SHAPE.optional(
         "nodeFailures",

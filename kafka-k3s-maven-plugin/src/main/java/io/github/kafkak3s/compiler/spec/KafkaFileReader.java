@@ -52,8 +52,8 @@ public final class KafkaFileReader {
       SHAPE.required("kind", Types.text(), "`" + KIND + "`.");
     }
 
-    private static final Field<Document, Metadata> METADATA =
-        SHAPE.required("metadata", Metadata.SHAPE, "The cluster's name, namespace, labels and annotations.");
+    private static final Field<Document, Metadata> METADATA = SHAPE.required(
+        "metadata", Metadata.SHAPE, "The cluster's name, namespace, labels and annotations.");
     private static final Field<Document, KafkaSpec> SPEC =
         SHAPE.required("spec", KafkaSpec.SHAPE, "The Kafka cluster's configuration.");
 
@@ -69,7 +69,7 @@ public final class KafkaFileReader {
    *
    * @param file the file's display name
    * @return one cluster per environment in file order, or a single cluster; empty if there are
-   * errors, except for plaintext secrets, which are reported but do not stop parsing
+   *     errors, except for plaintext secrets, which are reported but do not stop parsing
    */
   public static Optional<List<KafkaFile>> read(String file, String text, Findings findings) {
     int before = findings.errorCount();

@@ -12,7 +12,7 @@ import java.util.Optional;
  *
  * @param isEncrypted whether the listener uses TLS
  * @param secret the Secret with the listener's own certificate; empty to use the cluster's
- * certificate
+ *     certificate
  */
 public record ListenerTls(boolean isEncrypted, Optional<Located<String>> secret) {
   static final ValueType<ListenerTls> TYPE = new Type();
@@ -22,7 +22,9 @@ public record ListenerTls(boolean isEncrypted, Optional<Located<String>> secret)
     private static final RecordType<Own> SHAPE =
         new RecordType<>("the certificate of a listener", Own::new);
     private static final Field<Own, String> SECRET = SHAPE.required(
-        "secret", FieldTypes.DNS_NAME, "The name of a Secret with the full certificate chain in `tls.crt` and the key in"
+        "secret",
+        FieldTypes.DNS_NAME,
+        "The name of a Secret with the full certificate chain in `tls.crt` and the key in"
             + " `tls.key`.");
 
     private Own(Values values) {

@@ -8,7 +8,9 @@ public final class OAuthSpec extends Fields<OAuthSpec> {
       new RecordType<>("an OpenID Connect provider", OAuthSpec::new);
 
   public static final Field<OAuthSpec, String> ISSUER = SHAPE.required(
-      "issuer", URL, "The expected `iss` claim of tokens, such as `https://sso.example.org/realms/shop`.");
+      "issuer",
+      URL,
+      "The expected `iss` claim of tokens, such as `https://sso.example.org/realms/shop`.");
   public static final Field<OAuthSpec, String> AUDIENCE = SHAPE.required(
       "audience",
       Types.text("text without spaces", "\\S+"),

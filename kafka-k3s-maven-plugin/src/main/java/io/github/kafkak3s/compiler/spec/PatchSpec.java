@@ -39,7 +39,9 @@ public final class PatchSpec extends Fields<PatchSpec> {
     static final RecordType<Target> SHAPE = new RecordType<>("the object to change", Target::new);
 
     public static final Field<Target, String> KIND = SHAPE.required(
-        "kind", Types.text("a kind such as StatefulSet", "[A-Z][A-Za-z0-9]*"), "The kind of the object.");
+        "kind",
+        Types.text("a kind such as StatefulSet", "[A-Z][A-Za-z0-9]*"),
+        "The kind of the object.");
     public static final Field<Target, String> NAME =
         SHAPE.required("name", FieldTypes.DNS_NAME, "The name of the object.");
 

@@ -12,7 +12,10 @@ import java.util.Optional;
  */
 public final class PodSpecFields {
   private static final List<Row> ALL = List.of(
-      new Row("nodeSelector", FieldTypes.LABELS, "The labels that a Kubernetes node must have to run the pods."),
+      new Row(
+          "nodeSelector",
+          FieldTypes.LABELS,
+          "The labels that a Kubernetes node must have to run the pods."),
       new Row(
           "tolerations",
           Types.listOf(TolerationSpec.SHAPE),

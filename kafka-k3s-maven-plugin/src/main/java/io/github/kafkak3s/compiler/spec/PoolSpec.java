@@ -71,8 +71,7 @@ public final class PoolSpec extends Fields<PoolSpec> {
       Types.whole(1, 3600),
       120,
       "120",
-      "The seconds allowed for a controlled shutdown before the kubelet kills the"
-          + " container.");
+      "The seconds allowed for a controlled shutdown before the kubelet kills the" + " container.");
   public static final Field<PoolSpec, Map<String, Located<String>>> POD_LABELS = SHAPE.optional(
       "podLabels", FieldTypes.LABELS, Map.of(), "none", "Additional labels for the pods.");
   public static final Field<PoolSpec, Map<String, Located<String>>> POD_ANNOTATIONS =

@@ -65,10 +65,10 @@ public final class TargetSpec extends Fields<TargetSpec> {
         SHAPE.optional("cpu", FieldTypes.QUANTITY, "unknown", "The node's CPU cores.");
     public static final Field<K3sNode, Quantity> MEMORY =
         SHAPE.optional("memory", FieldTypes.QUANTITY, "unknown", "The node's memory.");
-    public static final Field<K3sNode, Quantity> DISK =
-        SHAPE.optional("disk", FieldTypes.QUANTITY, "unknown", "The node's disk space for volumes.");
-    public static final Field<K3sNode, Boolean> SCHEDULABLE =
-        SHAPE.optional("schedulable", Types.bool(), true, "true", "Whether pods can be scheduled on the node.");
+    public static final Field<K3sNode, Quantity> DISK = SHAPE.optional(
+        "disk", FieldTypes.QUANTITY, "unknown", "The node's disk space for volumes.");
+    public static final Field<K3sNode, Boolean> SCHEDULABLE = SHAPE.optional(
+        "schedulable", Types.bool(), true, "true", "Whether pods can be scheduled on the node.");
 
     private K3sNode(Values values) {
       super(values);

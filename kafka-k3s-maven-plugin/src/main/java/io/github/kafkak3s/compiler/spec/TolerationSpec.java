@@ -16,8 +16,8 @@ public final class TolerationSpec extends Fields<TolerationSpec> {
       Types.text("Exists or Equal", "Exists|Equal"),
       "Equal, as in Kubernetes",
       "How the taint's value is matched: Exists or Equal.");
-  public static final Field<TolerationSpec, String> VALUE =
-      SHAPE.optional("value", FieldTypes.LABEL_VALUE, "none", "The taint's value, if the operator is Equal.");
+  public static final Field<TolerationSpec, String> VALUE = SHAPE.optional(
+      "value", FieldTypes.LABEL_VALUE, "none", "The taint's value, if the operator is Equal.");
   public static final Field<TolerationSpec, String> EFFECT = SHAPE.optional(
       "effect",
       Types.text(

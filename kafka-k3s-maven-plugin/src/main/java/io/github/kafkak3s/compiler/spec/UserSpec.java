@@ -37,8 +37,8 @@ public final class UserSpec extends Fields<UserSpec> {
       "none",
       "The topics that the user may read. `orders.*` matches every topic whose name starts"
           + " with `orders.`.");
-  public static final Field<UserSpec, List<Located<String>>> WRITES =
-      SHAPE.optional("writes", PATTERNS, List.of(), "none", "The topics that the user may write to.");
+  public static final Field<UserSpec, List<Located<String>>> WRITES = SHAPE.optional(
+      "writes", PATTERNS, List.of(), "none", "The topics that the user may write to.");
   public static final Field<UserSpec, List<Located<String>>> GROUPS = SHAPE.optional(
       "groups",
       PATTERNS,
@@ -78,7 +78,11 @@ public final class UserSpec extends Fields<UserSpec> {
       "none",
       "Kafka client quotas, such as `{producer_byte_rate: 10485760}`.");
   public static final Field<UserSpec, Boolean> SUPER_USER = SHAPE.optional(
-      "superUser", Types.bool(), false, "false", "Whether the user is granted all operations on all resources.");
+      "superUser",
+      Types.bool(),
+      false,
+      "false",
+      "Whether the user is granted all operations on all resources.");
   public static final Field<UserSpec, String> NAMESPACE = SHAPE.optional(
       "namespace",
       FieldTypes.DNS_LABEL,
@@ -138,8 +142,8 @@ public final class UserSpec extends Fields<UserSpec> {
     }
 
     /**
-     * Returns whether this resource type supports the operation, per {@code
-     * AclEntry.supportedOperations} in Kafka 4.3.
+     * Returns whether this resource type supports the operation, per
+     * {@code AclEntry.supportedOperations} in Kafka 4.3.
      */
     public boolean takes(Operation operation) {
       return operation == Operation.ALL || operations.contains(operation);

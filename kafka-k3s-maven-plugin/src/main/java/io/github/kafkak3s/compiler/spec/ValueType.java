@@ -21,7 +21,7 @@ interface ValueType<T> {
    * Returns the JSON Schema (draft-07) of a value.
    *
    * @param partial whether the value is in a merge patch, where no field is required and null
-   * removes a field
+   *     removes a field
    */
   Map<String, Object> schema(boolean partial);
 

@@ -68,7 +68,7 @@ public final class CommittedBundles {
    *
    * @param name the display name of that commit's output directory
    * @param others the files that differ from the disk, by path such as {@code kafka/x.yaml}; an
-   * empty value means that the commit lacks the file
+   *     empty value means that the commit lacks the file
    */
   public CommittedBundles withFiles(String name, Map<String, Optional<String>> others) {
     Map<String, Optional<String>> ofBundles = new TreeMap<>(others);
@@ -153,8 +153,8 @@ public final class CommittedBundles {
   }
 
   /**
-   * Returns the text of a generated file with LF line endings. Read errors are reported by {@link
-   * #files}.
+   * Returns the text of a generated file with LF line endings. Read errors are reported by
+   * {@link #files}.
    */
   public Optional<String> file(String directory, String file) {
     return cached(directory + "/" + file).text();

@@ -9,6 +9,6 @@ import io.github.kafkak3s.core.diagnostics.Rule;
  * @param what the instruction, including when and why
  * @param command the command to run; empty if the step takes more than one
  * @param needsOtherSecrets whether the command creates Secrets that must match the cluster's
- * existing Secrets
+ *     existing Secrets
  */
 public record ManualStep(Rule rule, String what, String command, boolean needsOtherSecrets) {}

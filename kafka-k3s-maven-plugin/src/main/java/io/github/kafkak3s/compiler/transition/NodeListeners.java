@@ -36,7 +36,7 @@ record NodeListeners(
    * @param protocol the security protocol
    * @param isCertificateAsked whether clients need a certificate
    * @param external the external bootstrap address, such as {@code k3s.lan:31090}; empty for an
-   * internal listener
+   *     internal listener
    */
   record Opened(int port, SecurityProtocol protocol, boolean isCertificateAsked, String external) {
     @Override

@@ -134,7 +134,7 @@ public final class Transitions {
    * Adds manual steps for the Secrets that must be created.
    *
    * @param when "before the push" for a running cluster, whose rolling update would otherwise
-   * stall; empty for a new cluster, whose namespace does not exist yet
+   *     stall; empty for a new cluster, whose namespace does not exist yet
    */
   private void addSecrets(String when, Set<String> known, ClusterFacts after) {
     Set<String> secrets = new TreeSet<>(after.secrets());
@@ -178,7 +178,7 @@ public final class Transitions {
    * or its environment is renamed.
    *
    * @param isOnlyOne whether kafka.yaml has no environments, in which case a single leftover bundle
-   * is treated as this cluster under its old name
+   *     is treated as this cluster under its old name
    */
   private boolean compareWithFormer(
       List<String> directories, ClusterFacts after, boolean isOnlyOne) {

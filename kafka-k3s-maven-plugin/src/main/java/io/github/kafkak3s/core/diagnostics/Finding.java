@@ -11,7 +11,7 @@ import java.util.Optional;
  * @param impact the impact in this case, usually the rule's default
  * @param place the source location
  * @param message a one-line description without a final period. Control characters from the input
- * are shown as escapes
+ *     are shown as escapes
  * @param consequence the expected effect; empty if the message covers it
  * @param help how to fix it; empty if the message covers it
  * @param related other relevant locations, the most important first
@@ -36,7 +36,7 @@ public record Finding(
    * Identifies a finding across runs.
    *
    * @param object the Kubernetes object, such as {@code apps StatefulSet kafka/kafka}, or the file
-   * if there is no object
+   *     if there is no object
    * @param pointer the JSON pointer in the object; empty for the object itself
    * @param fingerprint 32 hexadecimal digits, unique in a run and stable when lines move
    */

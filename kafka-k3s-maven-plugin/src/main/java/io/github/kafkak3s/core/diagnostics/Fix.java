@@ -12,7 +12,7 @@ public sealed interface Fix {
    * Sets a field or property to its only valid value.
    *
    * @param name the field or property name; nothing is edited if the finding points to a different
-   * key
+   *     key
    * @param value the new value
    */
   record Replace(String name, String value) implements Fix {}

@@ -12,6 +12,7 @@ import java.util.TreeMap;
 /**
  * The catalogue of all rules, read from the front matter of the pages in docs/rules. A page's file
  * name consists of the rule's id, which is never reused, and its slug. The front matter keys are:
+ *
  * <pre>
  * summary       one-line description, shown in the rule index and in reports
  * severity      default severity; warning..error if some findings are errors
@@ -41,7 +42,7 @@ public final class RuleTable {
    * @param rule the rule
    * @param maxSeverity the highest severity that its findings can have
    * @param check the class under {@code lint.rules} that implements it; empty if the compiler or a
-   * goal reports it
+   *     goal reports it
    * @param more the remaining front matter keys; flags have an empty value
    */
   public record Row(Rule rule, Severity maxSeverity, String check, Map<String, String> more) {

@@ -43,8 +43,8 @@ public record ClientOptions(Map<String, String> java) {
       Pattern.compile("(-----BEGIN [A-Z ]+-----)([^-]+)(-----END [A-Z ]+-----)\\s*");
 
   /**
-   * Matches Kafka's environment variable syntax, which Spring would misread as a default for {@code
-   * env}.
+   * Matches Kafka's environment variable syntax, which Spring would misread as a default for
+   * {@code env}.
    */
   private static final Pattern VARIABLE = Pattern.compile("\\$\\{env:(\\w+)}");
 

@@ -12,15 +12,16 @@ import java.util.function.Predicate;
 /**
  * Validates a property value like {@code ConfigDef.parseType} and the property's validator. The
  * catalogue encodes each validator as one token:
+ *
  * <ul>
- * <li>{@code 1..9}, {@code ..0}, {@code 0..}, {@code -1|1..9}: inclusive ranges
- * <li>{@code one-of:a,b}; {@code one-of-any-case:A,B}: choices
- * <li>{@code list:FLAGS:a,b}: a list, limited to the choices if any are given; flag {@code n}
- * forbids an empty list and {@code e} forbids empty entries
- * <li>{@code non-empty}; {@code voters}; {@code addresses}; {@code throttled-replicas}; {@code
- * offset-reset}
- * <li>{@code metadata-version:0.8.0,…}: a full metadata version, or a release number that starts
- * with a listed version
+ *   <li>{@code 1..9}, {@code ..0}, {@code 0..}, {@code -1|1..9}: inclusive ranges
+ *   <li>{@code one-of:a,b}; {@code one-of-any-case:A,B}: choices
+ *   <li>{@code list:FLAGS:a,b}: a list, limited to the choices if any are given; flag {@code n}
+ *       forbids an empty list and {@code e} forbids empty entries
+ *   <li>{@code non-empty}; {@code voters}; {@code addresses}; {@code throttled-replicas};
+ *       {@code offset-reset}
+ *   <li>{@code metadata-version:0.8.0,…}: a full metadata version, or a release number that starts
+ *       with a listed version
  * </ul>
  */
 final class Constraint {

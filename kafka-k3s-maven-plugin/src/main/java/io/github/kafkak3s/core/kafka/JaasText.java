@@ -7,9 +7,9 @@ import java.util.Map;
 import java.util.Optional;
 
 /**
- * A parsed JAAS configuration, from a {@code -Djava.security.auth.login.config} file or from {@code
- * sasl.jaas.config}. Parsing follows the JDK's {@code ConfigFile} and Kafka's {@code JaasConfig}. A
- * NUL character is a placeholder for unknown text.
+ * A parsed JAAS configuration, from a {@code -Djava.security.auth.login.config} file or from
+ * {@code sasl.jaas.config}. Parsing follows the JDK's {@code ConfigFile} and Kafka's
+ * {@code JaasConfig}. A NUL character is a placeholder for unknown text.
  *
  * @param sections the sections before the first error; a property value has one unnamed section
  * @param fault the first syntax error, if any
@@ -31,7 +31,7 @@ public record JaasText(List<Section> sections, Optional<Fault> fault) {
    *
    * @param type the module's class name
    * @param options the module's options, which can include passwords and must never appear in
-   * messages
+   *     messages
    */
   public record Module(String type, Map<String, String> options) {
     public Module {

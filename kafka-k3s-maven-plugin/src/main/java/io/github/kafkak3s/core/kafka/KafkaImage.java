@@ -43,8 +43,8 @@ public final class KafkaImage {
   }
 
   /**
-   * Returns the image for a repository such as {@code harbor.lan/hub/apache/kafka}, or {@link
-   * #OTHER}.
+   * Returns the image for a repository such as {@code harbor.lan/hub/apache/kafka}, or
+   * {@link #OTHER}.
    */
   public static KafkaImage of(String repository) {
     for (KafkaImage image : ALL) {

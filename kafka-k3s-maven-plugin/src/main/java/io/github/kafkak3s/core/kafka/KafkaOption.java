@@ -4,14 +4,14 @@ import java.util.Locale;
 import java.util.Optional;
 
 /**
- * A config property as defined by one Kafka release ({@code
- * org.apache.kafka.common.config.ConfigDef}).
+ * A config property as defined by one Kafka release
+ * ({@code org.apache.kafka.common.config.ConfigDef}).
  *
  * @param name the property name, such as {@code min.insync.replicas}
  * @param type the value type
  * @param defaultValue Kafka's default, if any
  * @param constraint the validator in the catalogue's notation; empty if any value of the type is
- * valid
+ *     valid
  * @param brokerName for a topic property, the broker property that supplies its default
  */
 public record KafkaOption(

@@ -7,9 +7,9 @@ import io.github.kafkak3s.core.kafka.KafkaReleases.Threshold;
  *
  * @param version the full release number, such as {@code 4.3.1}
  * @param catalogue the release whose property definitions apply: this release or, if it is newer
- * than the plugin, the latest known patch of its minor version
+ *     than the plugin, the latest known patch of its minor version
  * @param metadataVersion the metadata version of new clusters, such as {@code 4.3-IV0} (Kafka's
- * {@code MetadataVersion.LATEST_PRODUCTION})
+ *     {@code MetadataVersion.LATEST_PRODUCTION})
  */
 public record KafkaRelease(String version, String catalogue, String metadataVersion)
     implements Comparable<KafkaRelease> {

@@ -15,7 +15,7 @@ public final class KafkaReleases {
    *
    * @param releases the number of supported patch releases, starting at {@code .0}
    * @param metadata the production metadata versions, each with the feature levels that it enables
-   * in new clusters
+   *     in new clusters
    */
   record Line(String number, int releases, List<String> metadata) {}
 
@@ -94,8 +94,8 @@ public final class KafkaReleases {
     }
 
     /**
-     * Returns whether the given version has this behaviour. Unsupported versions such as {@code
-     * 2.8} are allowed.
+     * Returns whether the given version has this behaviour. Unsupported versions such as
+     * {@code 2.8} are allowed.
      */
     public boolean isIn(String version) {
       return KafkaRelease.compare(version, since) >= 0;

@@ -5,8 +5,8 @@ import java.util.Locale;
 import java.util.Optional;
 
 /**
- * An entry of {@code listeners} or {@code advertised.listeners}, such as {@code
- * CLIENT://kafka-0.kafka:9092}.
+ * An entry of {@code listeners} or {@code advertised.listeners}, such as
+ * {@code CLIENT://kafka-0.kafka:9092}.
  *
  * @param name the listener name, normalized to upper case
  * @param host a name or address, with IPv6 unbracketed; empty for all interfaces

@@ -26,8 +26,8 @@ final class OptionHistory {
   }
 
   /**
-   * Returns the client types that define a property, such as {@code producer} or {@code
-   * admin,consumer}.
+   * Returns the client types that define a property, such as {@code producer} or
+   * {@code admin,consumer}.
    */
   Optional<String> clients(String name) {
     return Optional.ofNullable(clients.get(name));

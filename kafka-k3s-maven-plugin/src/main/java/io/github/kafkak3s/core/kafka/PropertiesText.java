@@ -17,7 +17,7 @@ import java.util.regex.Pattern;
  * 8859-1, so each byte of a non-ASCII letter becomes a separate character.
  *
  * @param entries the entries in file order, including duplicates, up to any malformed escape (for
- * which Kafka rejects the whole file)
+ *     which Kafka rejects the whole file)
  */
 public record PropertiesText(List<Entry> entries) {
   private static final HexFormat HEX = HexFormat.of().withUpperCase();

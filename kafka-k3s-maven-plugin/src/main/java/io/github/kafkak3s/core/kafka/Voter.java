@@ -37,8 +37,8 @@ public record Voter(int id, String host, int port) {
   }
 
   /**
-   * Returns whether Kafka accepts the text as {@code host:port}, using the most lenient {@code
-   * Utils.HOST_PORT_PATTERN} (up to 4.1).
+   * Returns whether Kafka accepts the text as {@code host:port}, using the most lenient
+   * {@code Utils.HOST_PORT_PATTERN} (up to 4.1).
    */
   static boolean isAddress(String text) {
     Optional<HostPort> address = HostPort.parse(text);

@@ -11,8 +11,8 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /**
- * A combination of fields that the API server rejects, defined by a {@code reject} row in {@code
- * values.txt}. The header of that file describes the format.
+ * A combination of fields that the API server rejects, defined by a {@code reject} row in
+ * {@code values.txt}. The header of that file describes the format.
  *
  * @param place the path of the value to report
  * @param isKey whether to report the key instead of the value

@@ -33,7 +33,7 @@ public final class CommentedYaml {
    *
    * @param tree ordered maps, lists, strings, integers and booleans
    * @param comments comments by key path. A comment for a missing key goes at the end of the
-   * nearest existing map, and a comment for the empty path goes at the top
+   *     nearest existing map, and a comment for the empty path goes at the top
    */
   public static String write(Map<String, ?> tree, Map<List<String>, List<String>> comments) {
     CommentedYaml writer = new CommentedYaml(comments);

@@ -5,8 +5,8 @@ import java.util.List;
 import java.util.OptionalInt;
 
 /**
- * Parses Git merge conflict markers: ours after {@code <<<<<<<}, the optional base after {@code
- * |||||||}, and theirs from {@code =======} to {@code >>>>>>>}.
+ * Parses Git merge conflict markers: ours after {@code <<<<<<<}, the optional base after
+ * {@code |||||||}, and theirs from {@code =======} to {@code >>>>>>>}.
  */
 public final class MergeConflicts {
   private static final String START = "<<<<<<< ";

@@ -11,8 +11,8 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /**
- * Detects malformed map entries that YAML parses as strings, such as {@code replicas:3}, {@code
- * replicas = 3} or {@code spec} without a colon.
+ * Detects malformed map entries that YAML parses as strings, such as {@code replicas:3},
+ * {@code replicas = 3} or {@code spec} without a colon.
  */
 public final class NearEntry {
   private static final Pattern WITHOUT_SEPARATOR =

@@ -14,8 +14,8 @@ public final class YamlMap extends YamlNode {
    * A key and its value.
    *
    * @param key the key, located where the current value was written
-   * @param first the original key before any patch replaced the value; otherwise the same as {@code
-   * key}
+   * @param first the original key before any patch replaced the value; otherwise the same as
+   *     {@code key}
    */
   public record Entry(YamlScalar key, YamlNode value, YamlScalar first) {
     /** Creates an unpatched entry. */

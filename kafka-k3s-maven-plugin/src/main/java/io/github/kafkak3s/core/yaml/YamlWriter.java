@@ -30,10 +30,10 @@ public final class YamlWriter {
   /**
    * Serializes a tree as one YAML document.
    *
-   * @param tree a {@code Map} with {@code String} keys, {@code List}, {@code String}, {@code
-   * Boolean}, integer or finite decimal; written in iteration order
+   * @param tree a {@code Map} with {@code String} keys, {@code List}, {@code String},
+   *     {@code Boolean}, integer or finite decimal; written in iteration order
    * @throws IllegalArgumentException if the tree contains any other value, including null, NaN,
-   * infinity or an unpaired surrogate
+   *     infinity or an unpaired surrogate
    */
   public static String write(Object tree) {
     YamlWriter writer = new YamlWriter();

@@ -16,8 +16,8 @@ import java.util.OptionalInt;
  * @param topics the topic classes, or empty if unknown
  * @param voters the size of the controller quorum, or empty if unknown
  * @param isErased whether voters reformat empty disks, so that losing a majority of their disks
- * erases the cluster; empty if unknown. In a test, two empty voters of three elected a leader and
- * the third truncated its log
+ *     erases the cluster; empty if unknown. In a test, two empty voters of three elected a leader
+ *     and the third truncated its log
  * @param areRacksKnown whether the racks of the brokers are known
  */
 record FailureModel(

@@ -8,7 +8,7 @@ import java.util.stream.Stream;
  * A smallest set of failures that breaks a promise.
  *
  * @param size the number of failures; 0 if the promise is always broken, or is broken by the
- * rolling update or drain alone
+ *     rolling update or drain alone
  * @param planned the pods that a rolling update or drain takes down
  * @param failed the pods lost in each failure
  */

@@ -43,7 +43,7 @@ final class Packing {
    * @param pods the number of pods from each group
    * @param most the maximum number of nodes to use
    * @return the pod counts per group for each node, or null if more nodes are needed or the cluster
-   * cannot be scheduled
+   *     cannot be scheduled
    */
   List<int[]> nodes(int[] pods, int most) {
     Search search = new Search(pods, -1L, most, false);
@@ -63,8 +63,8 @@ final class Packing {
   }
 
   /**
-   * Places the given pods in as few zones as possible. The result has the same form as for {@link
-   * #nodes}.
+   * Places the given pods in as few zones as possible. The result has the same form as for
+   * {@link #nodes}.
    */
   List<int[]> zones(int[] pods, int most) {
     int zones = topology.zones().size();

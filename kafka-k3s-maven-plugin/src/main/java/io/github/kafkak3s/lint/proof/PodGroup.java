@@ -11,8 +11,8 @@ import java.util.List;
  * @param rack the index of the pods' rack; brokers without a rack share one index
  * @param workload the index of the pods' workload
  * @param isVolatile whether data is lost when a pod is deleted, as with an emptyDir
- * @param budget the index of the disruption budget that selects the pods, {@link #FREE} or {@link
- * #BOUND}
+ * @param budget the index of the disruption budget that selects the pods, {@link #FREE} or
+ *     {@link #BOUND}
  */
 record PodGroup(
     List<String> pods,

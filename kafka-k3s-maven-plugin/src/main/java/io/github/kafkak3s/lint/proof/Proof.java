@@ -25,7 +25,7 @@ import java.util.function.Function;
  *
  * @param file the file of the cluster's first workload, or the overlay kustomization that builds it
  * @param cluster the namespace and name of that workload, such as {@code kafka/kafka}; an
- * unspecified namespace is omitted
+ *     unspecified namespace is omitted
  * @param brokers the number of brokers
  * @param controllers the number of controllers
  * @param others the number of pods with unknown roles
@@ -33,7 +33,7 @@ import java.util.function.Function;
  * @param waitsForReplicas whether updates and drains wait until a restarted broker is in sync
  * @param keys the OAuth JWKS URL that brokers must reach at startup, or an empty string
  * @param blockers the effect of lint errors on the cluster, such as {@code does not start
- * (KK5001)}, or an empty string
+ *     (KK5001)}, or an empty string
  * @param gap the reason why no proof is possible, or an empty string
  * @param breaks the smallest failures that break each promise; empty if no proof is possible
  */

@@ -37,11 +37,11 @@ public record Topics(String name, int replicas, int minIsr) {
    * because only share consumers need it.
    *
    * <p>Explicitly created topics use the controller's default replication factor, and auto-created
-   * topics use the broker's. With Eligible Leader Replicas, the controllers' {@code
-   * min.insync.replicas} applies; before Kafka 4.1, the partition leader's value applies.
+   * topics use the broker's. With Eligible Leader Replicas, the controllers'
+   * {@code min.insync.replicas} applies; before Kafka 4.1, the partition leader's value applies.
    *
    * @param kept the {@code min.insync.replicas} in effect on the running cluster, which overrides
-   * the manifests
+   *     the manifests
    */
   public static Optional<List<Topics>> of(KafkaCluster cluster, Optional<Integer> kept) {
     return of(cluster, kept, List.of(), true);

@@ -10,7 +10,7 @@ import java.util.List;
  * @param isKnown whether the nodes are known; otherwise only the pods' own constraints are known
  * @param runsOn for each pod group, a bit set of the node groups that accept it
  * @param nodeConflicts for each pod group, a bit set of the pod groups it cannot share a node with,
- * possibly including itself
+ *     possibly including itself
  * @param zoneConflicts for each pod group, a bit set of the pod groups it cannot share a zone with
  * @param nodeCaps the limits on pods per node
  * @param zoneCaps the limits on pods per zone

@@ -29,7 +29,7 @@ public final class FindingText {
    * Creates a formatter.
    *
    * @param prefix the prefix for file names: the path from the working directory to the project,
-   * ending in {@code /}, or an empty string
+   *     ending in {@code /}, or an empty string
    * @param sources looks up the content of a file by the name used in source locations
    */
   public FindingText(String prefix, Function<String, Optional<String>> sources) {

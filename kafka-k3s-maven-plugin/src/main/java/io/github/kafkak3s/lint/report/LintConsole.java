@@ -69,7 +69,7 @@ public final class LintConsole {
    * Formats a report.
    *
    * @param prefix the prefix for file names: the path from the working directory to the project,
-   * ending in {@code /}, or an empty string
+   *     ending in {@code /}, or an empty string
    * @param sources looks up the content of a file by the name used in source locations
    * @param showsAll whether to show info findings and the details of every finding
    * @param details the command that shows the full report

@@ -20,7 +20,7 @@ final class SourceExcerpt {
    * Creates a formatter.
    *
    * @param sources looks up the content of a file by the name used in source locations; empty if
-   * unavailable
+   *     unavailable
    */
   SourceExcerpt(Function<String, Optional<String>> sources) {
     this.sources = sources;

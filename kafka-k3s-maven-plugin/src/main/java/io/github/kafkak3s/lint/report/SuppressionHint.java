@@ -20,7 +20,7 @@ public final class SuppressionHint {
    * Returns suggestions for the most severe findings. Findings about whole files get no suggestion.
    *
    * @param prefix the prefix for file names: the path from the working directory to the project,
-   * ending in {@code /}, or an empty string
+   *     ending in {@code /}, or an empty string
    */
   public static List<String> lines(LintReport report, String prefix) {
     List<Finding> findings = new CauseOrder(report.findings()).findings();

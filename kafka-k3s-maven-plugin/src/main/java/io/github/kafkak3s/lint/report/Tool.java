@@ -19,9 +19,9 @@ import java.util.stream.Collectors;
  *
  * @param version the version of this plugin
  * @param prefix the path from the build root to the project, ending in {@code /}, or an empty
- * string
+ *     string
  * @param checkout the path from the repository root to the project, in the same form; CI systems
- * resolve files from that root
+ *     resolve files from that root
  * @param subject the linted directory or file, if it is not the project's kafka.yaml
  * @param pages looks up the Markdown page of a rule
  */

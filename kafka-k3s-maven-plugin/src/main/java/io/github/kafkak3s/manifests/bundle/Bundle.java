@@ -22,7 +22,7 @@ public record Bundle(String directory, SortedMap<String, String> files) {
    * Keeps an unmodifiable copy of the files.
    *
    * @throws IllegalArgumentException if a name is not a single path segment, or is reserved for
-   * temporary files
+   *     temporary files
    */
   public Bundle {
     files = Collections.unmodifiableSortedMap(new TreeMap<>((Map<String, String>) files));
@@ -38,9 +38,9 @@ public record Bundle(String directory, SortedMap<String, String> files) {
    *
    * @param directory the name of the bundle's directory inside the output directory
    * @param manifests YAML text by file name, with or without the header; must not be empty, since
-   * Kustomize rejects an empty kustomization
+   *     Kustomize rejects an empty kustomization
    * @throws IllegalArgumentException if there is no manifest, or a manifest is named
-   * kustomization.yaml
+   *     kustomization.yaml
    */
   public static Bundle of(String directory, Map<String, String> manifests) {
     if (manifests.isEmpty() || manifests.containsKey(KUSTOMIZATION)) {

@@ -52,7 +52,7 @@ public record BundleStore(Path output, String displayName) {
    * nothing. The files are then renamed, with each bundle's kustomization last.
    *
    * @param findings receives KK0015 for each conflicting file that the plugin did not generate, and
-   * KK0014 with the progress made after an I/O error
+   *     KK0014 with the progress made after an I/O error
    * @return the result, or empty if an error was reported
    */
   public Optional<WriteResult> write(Comparison comparison, Findings findings) {

@@ -7,7 +7,7 @@ import java.util.List;
  * The result of comparing the output directory with the compiled files.
  *
  * @param files the compiled files and related files on disk, in write order: each bundle with its
- * kustomization last, then {@code images.txt}, then surplus files
+ *     kustomization last, then {@code images.txt}, then surplus files
  */
 public record Comparison(List<Item> files) {
   /**

@@ -10,7 +10,7 @@ import java.util.Set;
  * @param bundles the compiled clusters, each with its own directory
  * @param images the content of {@code images.txt}, which lists the images of all environments
  * @param complete whether all environments were compiled; if so, any other bundle on disk is
- * obsolete
+ *     obsolete
  */
 public record GeneratedOutput(List<Bundle> bundles, String images, boolean complete) {
   /**
@@ -26,7 +26,7 @@ public record GeneratedOutput(List<Bundle> bundles, String images, boolean compl
    * Validates the bundle directories.
    *
    * @throws IllegalArgumentException if two bundles share a directory, or a bundle uses a reserved
-   * name
+   *     name
    */
   public GeneratedOutput {
     bundles = List.copyOf(bundles);

@@ -18,11 +18,11 @@ import java.util.regex.Pattern;
 /**
  * Resolves host names the way the pods of a bundle would.
  *
- * <p>A pod checks its {@code /etc/hosts} first. It then tries {@code <service>} and {@code
- * <pod>.<service>} with the search domains {@code <namespace>.svc.<domain>}, {@code svc.<domain>}
- * and {@code <domain>}, in that order (see "DNS for Services and Pods" in the Kubernetes
- * documentation). If nothing matches, the result describes the target that was probably intended.
- * Any cluster domain is accepted.
+ * <p>A pod checks its {@code /etc/hosts} first. It then tries {@code <service>} and
+ * {@code <pod>.<service>} with the search domains {@code <namespace>.svc.<domain>},
+ * {@code svc.<domain>} and {@code <domain>}, in that order (see "DNS for Services and Pods" in the
+ * Kubernetes documentation). If nothing matches, the result describes the target that was probably
+ * intended. Any cluster domain is accepted.
  */
 public final class ClusterDns {
   private static final String DOMAIN = "svc";
@@ -44,7 +44,7 @@ public final class ClusterDns {
    *
    * @param pod the DNS label before the Service name, or an empty string
    * @param isNamed whether the namespace comes from the host name instead of the pod's search
-   * domain
+   *     domain
    * @param isCertain whether the host is a fully qualified cluster DNS name
    */
   private record Reading(

@@ -12,7 +12,7 @@ import java.util.Optional;
  * @param namespace the namespace that was searched, or an empty string if unspecified
  * @param service the Service that the name refers to, if it is in the bundle
  * @param pod the pod that the name refers to, even if the pod does not exist or the name does not
- * resolve
+ *     resolve
  */
 public record ResolvedHost(
     String host,

@@ -48,7 +48,7 @@ public final class ManifestSource {
    *
    * @param directory the directory, or a single file
    * @param displayName the path to show in messages, or an empty string to make locations relative
-   * to the directory
+   *     to the directory
    */
   public static List<ManifestSource> find(Path directory, String displayName, Findings findings) {
     return new ManifestTree(findings).find(directory, displayName);

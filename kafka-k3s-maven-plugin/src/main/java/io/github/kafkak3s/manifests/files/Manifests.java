@@ -38,7 +38,7 @@ public final class Manifests {
    *
    * @param directory the directory, or a single file
    * @param displayName the path to show in messages, or an empty string to make locations relative
-   * to the directory
+   *     to the directory
    */
   public static List<ManifestSet> read(Path directory, String displayName, Findings findings) {
     List<ManifestSource> sources = ManifestSource.find(directory, displayName, findings);

@@ -53,7 +53,7 @@ record FieldSpecs(List<YamlNode> specs) {
    * Applies an edit to the matching fields of an object.
    *
    * @param key supplies the source location for keys added by the kustomization; null to never
-   * create fields
+   *     create fields
    * @param edit the edit, which receives an empty map for a newly created field
    */
   void change(BuiltResource resource, YamlScalar key, UnaryOperator<YamlNode> edit) {

@@ -29,8 +29,8 @@ public final class FileNames {
   }
 
   /**
-   * Returns whether the name marks a file as an example to copy, such as {@code
-   * login.example.yaml}.
+   * Returns whether the name marks a file as an example to copy, such as
+   * {@code login.example.yaml}.
    */
   public static boolean isExample(String file) {
     String name = file.substring(file.lastIndexOf('/') + 1).toLowerCase(Locale.ROOT);

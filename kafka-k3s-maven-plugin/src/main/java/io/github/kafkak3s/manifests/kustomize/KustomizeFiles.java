@@ -13,7 +13,7 @@ import java.util.Set;
  *
  * @param taken the included resources: manifest files and directories of other kustomizations
  * @param helping the files that modify objects but define none: patches, replacements, transformers
- * and configurations
+ *     and configurations
  * @param data the generator inputs, whose content becomes a ConfigMap or Secret
  */
 public record KustomizeFiles(Set<String> taken, Set<String> helping, Set<String> data) {

@@ -89,8 +89,8 @@ final class KustomizeNames {
   }
 
   /**
-   * Returns whether a reference may point to the target, based on namespaces and the {@code
-   * roleRef} kind.
+   * Returns whether a reference may point to the target, based on namespaces and the
+   * {@code roleRef} kind.
    */
   private static boolean isReached(K8sObject referrer, YamlNode reference, BuiltResource target) {
     K8sObject object = target.object();

@@ -17,7 +17,7 @@ import java.util.Map;
  * Applies the strategic merge patches and JSON patches of a kustomization.
  *
  * @param isShared whether the kustomization is a component, whose patch targets may be absent from
- * a build
+ *     a build
  */
 record KustomizePatches(Layer layer, ListedFiles files, String directory, boolean isShared) {
   private static final String NAME_IT =
@@ -67,7 +67,8 @@ record KustomizePatches(Layer layer, ListedFiles files, String directory, boolea
       if (part instanceof YamlMap && isJson6902(entry)) {
         layer.notes.reject(entry, "the patch is not a JSON patch", "move the entry to patches:");
       } else if (part instanceof YamlList && part != parts.get(0)) {
-        layer.notes.add(Effect.IGNORED, part, "the JSON patch continues after ---", "remove the ---");
+        layer.notes.add(
+            Effect.IGNORED, part, "the JSON patch continues after ---", "remove the ---");
       } else if (part instanceof YamlList operations
           && hasTarget
           && !operations.items().isEmpty()) {
@@ -120,7 +121,8 @@ record KustomizePatches(Layer layer, ListedFiles files, String directory, boolea
   private List<BuiltResource> selected(YamlNode entry) {
     KustomizeTarget target = new KustomizeTarget(entry.at("target"));
     if (entry.textAt("target", "name").startsWith("*")) {
-      layer.notes.reject(entry, "the target's name is not a valid regular expression", "write .* for *");
+      layer.notes.reject(
+          entry, "the target's name is not a valid regular expression", "write .* for *");
     }
     List<BuiltResource> selected =
         layer.resources.stream().filter(target::isPatched).toList();

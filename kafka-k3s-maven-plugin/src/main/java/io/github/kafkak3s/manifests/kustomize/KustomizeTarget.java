@@ -14,8 +14,8 @@ import java.util.stream.Stream;
 /**
  * Selects the objects that a patch or replacement applies to.
  *
- * @param target the {@code target} of a patch, or the {@code select}, {@code reject} or {@code
- * source} of a replacement
+ * @param target the {@code target} of a patch, or the {@code select}, {@code reject} or
+ *     {@code source} of a replacement
  */
 record KustomizeTarget(YamlNode target) {
   private static final List<String> FIELDS = List.of(

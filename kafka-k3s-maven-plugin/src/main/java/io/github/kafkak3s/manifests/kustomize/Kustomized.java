@@ -14,7 +14,7 @@ import java.util.Set;
  * @param unfollowed the objects with changes that could not be evaluated, each with the cause
  * @param unresolved all constructs that could not be evaluated, in kustomization order
  * @param external the unresolved constructs that add objects, each with the kind it adds, or an
- * empty string for any kind
+ *     empty string for any kind
  * @param unknown the generated objects whose keys are unknown; they are still applied
  * @param unlisted the objects in files that no kustomization lists; they are not applied
  * @param unmatchedPatches the patches without a matching object, which may target external objects

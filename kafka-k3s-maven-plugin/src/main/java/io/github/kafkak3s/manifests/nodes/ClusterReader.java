@@ -19,9 +19,9 @@ import java.util.Optional;
 import java.util.Set;
 
 /**
- * Groups Kafka nodes into clusters. Nodes belong together if they share a workload, a {@code
- * kafka-k3s/cluster} label or a quorum member. If there is only one quorum, workloads without
- * quorum settings and brokers with wrong controller addresses are assigned to it.
+ * Groups Kafka nodes into clusters. Nodes belong together if they share a workload, a
+ * {@code kafka-k3s/cluster} label or a quorum member. If there is only one quorum, workloads
+ * without quorum settings and brokers with wrong controller addresses are assigned to it.
  */
 public final class ClusterReader {
 

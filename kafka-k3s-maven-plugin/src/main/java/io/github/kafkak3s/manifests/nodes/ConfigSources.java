@@ -45,7 +45,7 @@ final class ConfigSources {
    * Returns the configuration that the author intended.
    *
    * @param unreadFile a mounted properties file that appears to be meant for this node but is never
-   * read
+   *     read
    */
   OptionsBuilder declared(Optional<ConfigFile> unreadFile) {
     return collect(true, unreadFile);

@@ -15,7 +15,7 @@ import java.util.TreeSet;
  * @param namespace the namespace, or an empty string if unspecified
  * @param nodes the nodes, ordered by workload and ordinal; never empty
  * @param voters the dynamic quorum of a generated cluster, or else the static quorum of the first
- * node that configures one
+ *     node that configures one
  */
 public record KafkaCluster(String namespace, List<KafkaNode> nodes, Optional<Voters> voters) {
   public KafkaCluster {
@@ -23,8 +23,8 @@ public record KafkaCluster(String namespace, List<KafkaNode> nodes, Optional<Vot
   }
 
   /**
-   * Returns the display name: the namespace and name of the first workload, such as {@code
-   * kafka/kafka}. An unspecified namespace is omitted.
+   * Returns the display name: the namespace and name of the first workload, such as
+   * {@code kafka/kafka}. An unspecified namespace is omitted.
    */
   public String name() {
     return workloads().get(0).object().qualifiedName();

@@ -36,17 +36,17 @@ import java.util.regex.Pattern;
  *
  * @param started the analysis of how the pod starts Kafka
  * @param release the Kafka release to check against: the release in the image tag, the nearest
- * known release, or the newest if the tag has no version
+ *     known release, or the newest if the tag has no version
  * @param isReleaseKnown whether the image tag identifies this release or its minor version
  * @param format how the node's disk is formatted
  * @param unreadFiles the mounted Kafka properties files that no pod of the workload reads; empty if
- * the startup could not be analyzed
+ *     the startup could not be analyzed
  * @param declared the intended configuration: environment, arguments and a mounted properties file,
- * even if that file is never read
+ *     even if that file is never read
  * @param effective the configuration that Kafka actually receives
  * @param nodeId the declared node ID, or empty if unknown or unset
  * @param roles the declared roles, inferred from voters and listeners if {@code process.roles} is
- * unset; empty if unknown
+ *     unset; empty if unknown
  * @param listeners the declared listeners; empty if unknown or malformed
  * @param logDirectories the declared log directories, including the metadata log directory
  * @param voters this node's static quorum, if it can be parsed

@@ -17,7 +17,7 @@ import java.util.Optional;
  * @param kind the type of storage
  * @param volume the volume claim template, PVC or volume, if any
  * @param hiddenBy the image {@code VOLUME} between the mount and the directory, if any; the
- * container runtime mounts an ephemeral directory there
+ *     container runtime mounts an ephemeral directory there
  */
 public record LogDirectory(
     String path,

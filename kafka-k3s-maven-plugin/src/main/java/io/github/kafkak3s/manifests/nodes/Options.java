@@ -22,20 +22,21 @@ import java.util.Optional;
  * file even if that file is never read. Most rules use it, so that mistakes are found before they
  * take effect. {@link KafkaNode#effective} is the configuration that Kafka actually receives. Use
  * it to decide whether a node can start.
+ *
  * <ul>
- * <li>Value with defaults applied: {@link #value}, {@link #number}, {@link #flag}, {@link #list}
- * <li>Value with its location and origin: {@link #withDefaults}
- * <li>Value for one listener: {@link #ofListener}
- * <li>Explicit settings only: {@link #explicit}, {@link #firstExplicit}
- * <li>Explicit settings and image defaults: {@link #withImageDefaults}, {@link #all}
- * <li>Whether a property is definitely unset: {@link #lacks}
- * <li>Location for reporting a missing property: {@link #placeOfAbsent}
- * <li>Whether all sources could be read: {@link #complete}
- * <li>Properties and types of the release: {@link #catalogue}
+ *   <li>Value with defaults applied: {@link #value}, {@link #number}, {@link #flag}, {@link #list}
+ *   <li>Value with its location and origin: {@link #withDefaults}
+ *   <li>Value for one listener: {@link #ofListener}
+ *   <li>Explicit settings only: {@link #explicit}, {@link #firstExplicit}
+ *   <li>Explicit settings and image defaults: {@link #withImageDefaults}, {@link #all}
+ *   <li>Whether a property is definitely unset: {@link #lacks}
+ *   <li>Location for reporting a missing property: {@link #placeOfAbsent}
+ *   <li>Whether all sources could be read: {@link #complete}
+ *   <li>Properties and types of the release: {@link #catalogue}
  * </ul>
  *
- * <p>An empty result may mean "unknown", in which case a rule must not report anything. Use {@code
- * lacks(name)}, not {@code explicit(name).isEmpty()}, to prove that a property is unset.
+ * <p>An empty result may mean "unknown", in which case a rule must not report anything. Use
+ * {@code lacks(name)}, not {@code explicit(name).isEmpty()}, to prove that a property is unset.
  */
 public final class Options {
   private final Map<String, NodeOption> facts;
@@ -71,8 +72,8 @@ public final class Options {
   }
 
   /**
-   * Returns the location for reporting a missing property: the file's first property, or {@code
-   * env}.
+   * Returns the location for reporting a missing property: the file's first property, or
+   * {@code env}.
    */
   public Place placeOfAbsent() {
     return placeOfAbsent;

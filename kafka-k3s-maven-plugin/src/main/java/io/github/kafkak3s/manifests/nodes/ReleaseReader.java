@@ -109,8 +109,8 @@ public record ReleaseReader(KafkaRelease release, boolean isKnown) {
   }
 
   /**
-   * Extracts the version from a tag: 3.7.0 from {@code v3.7.0-alpine}, or 3.9.0 from {@code
-   * 2.13-3.9.0}.
+   * Extracts the version from a tag: 3.7.0 from {@code v3.7.0-alpine}, or 3.9.0 from
+   * {@code 2.13-3.9.0}.
    */
   private static String version(String tag) {
     Matcher version = VERSION.matcher(tag);

@@ -23,8 +23,8 @@ final class RoleReader {
   private RoleReader() {}
 
   /**
-   * Infers the roles for a custom image from {@code process.roles}, a variable such as {@code
-   * KAFKA_ROLE}, or the workload and container names.
+   * Infers the roles for a custom image from {@code process.roles}, a variable such as
+   * {@code KAFKA_ROLE}, or the workload and container names.
    */
   static Set<Role> readOwnImage(Options options, ResolvedPod node) {
     Set<Role> roles = written(options);

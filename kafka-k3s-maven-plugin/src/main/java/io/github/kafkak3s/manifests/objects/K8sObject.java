@@ -197,8 +197,8 @@ public final class K8sObject {
   }
 
   /**
-   * Rewrites the {@code <key>} placeholders of the Argo CD Vault Plugin to the form {@code
-   * <path:key>}, if this object's annotations enable the plugin.
+   * Rewrites the {@code <key>} placeholders of the Argo CD Vault Plugin to the form
+   * {@code <path:key>}, if this object's annotations enable the plugin.
    */
   public String withVaultPaths(String text) {
     boolean isReplaced = isAnnotated("avp.kubernetes.io/path")

@@ -11,9 +11,9 @@ import java.util.Set;
 import java.util.function.Function;
 
 /**
- * The node labels that a pod or volume requires. A Kubernetes node must match the whole {@code
- * nodeSelector} and at least one required node affinity term. See "Assigning Pods to Nodes" in the
- * Kubernetes documentation.
+ * The node labels that a pod or volume requires. A Kubernetes node must match the whole
+ * {@code nodeSelector} and at least one required node affinity term. See "Assigning Pods to Nodes"
+ * in the Kubernetes documentation.
  */
 public final class NodeRequirements {
   public static final String HOSTNAME = "kubernetes.io/hostname";
@@ -64,7 +64,7 @@ public final class NodeRequirements {
    * @param node the YAML that defines the requirement
    * @param key the label as written
    * @param operator an operator such as {@code In}, or an empty string for a {@code nodeSelector}
-   * entry
+   *     entry
    */
   public record Requirement(YamlNode node, String key, String operator, List<String> values) {
     /** Returns the standard name of the label, resolving aliases. */

@@ -66,8 +66,8 @@ public record PodIdentity(Workload workload, int index) {
   }
 
   /**
-   * Returns the host name: the pod name, unless {@code hostname} overrides it. Empty with {@code
-   * hostNetwork}.
+   * Returns the host name: the pod name, unless {@code hostname} overrides it. Empty with
+   * {@code hostNetwork}.
    */
   public Optional<String> hostName() {
     if (workload.isOnHostNetwork()) {

@@ -4,8 +4,8 @@ import io.github.kafkak3s.core.diagnostics.Digits;
 import java.util.OptionalInt;
 
 /**
- * Parses a Kubernetes pod count, which is a number such as {@code 1} or a percentage such as {@code
- * 25%}.
+ * Parses a Kubernetes pod count, which is a number such as {@code 1} or a percentage such as
+ * {@code 25%}.
  */
 public final class PodShare {
   private static final int MAX_DIGITS = 6;

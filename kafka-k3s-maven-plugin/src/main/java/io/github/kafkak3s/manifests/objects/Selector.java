@@ -9,8 +9,8 @@ import java.util.Map;
 import java.util.Set;
 
 /**
- * A label selector: either the plain map of a Service, or a {@code LabelSelector} with {@code
- * matchLabels} and {@code matchExpressions}. See "Labels and Selectors" in the Kubernetes
+ * A label selector: either the plain map of a Service, or a {@code LabelSelector} with
+ * {@code matchLabels} and {@code matchExpressions}. See "Labels and Selectors" in the Kubernetes
  * documentation.
  */
 public final class Selector {

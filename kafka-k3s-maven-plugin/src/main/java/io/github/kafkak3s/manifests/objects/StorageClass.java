@@ -101,8 +101,8 @@ public record StorageClass(String name, Optional<K8sObject> object) {
   }
 
   /**
-   * Returns whether each volume is known to be a new world-writable directory, which has no {@code
-   * lost+found} and needs no {@code fsGroup}.
+   * Returns whether each volume is known to be a new world-writable directory, which has no
+   * {@code lost+found} and needs no {@code fsGroup}.
    */
   public boolean isOpenDirectory() {
     return DIRECTORIES.contains(provisioner()) || object.isEmpty() && name.endsWith("hostpath");

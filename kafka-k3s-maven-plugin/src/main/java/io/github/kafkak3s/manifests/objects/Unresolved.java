@@ -7,6 +7,6 @@ import io.github.kafkak3s.core.diagnostics.Place;
  * KK1015.
  *
  * @param what a description for messages, such as {@code the variables of the Secret kafka-env,
- * which is not in the bundle}
+ *     which is not in the bundle}
  */
 public record Unresolved(Place place, String what) {}

@@ -12,9 +12,9 @@ import java.util.Set;
  * @param directory the working directory
  * @param place the location of the invocation
  * @param unseen the absolute path arguments that are neither mounted nor written before the program
- * runs
+ *     runs
  * @param certain whether the program runs on every path through the script that has not failed
- * earlier
+ *     earlier
  * @param manner how the program is started
  * @param failure how the script reacts if the program fails
  * @param isLast whether this is the last command of the script

@@ -16,7 +16,7 @@ final class FieldList {
    * Creates an empty list.
    *
    * @param isAtBlanks whether {@code IFS} has its default value, so that fields are split at
-   * whitespace
+   *     whitespace
    */
   FieldList(boolean splits, boolean isAtBlanks) {
     this.splits = splits;

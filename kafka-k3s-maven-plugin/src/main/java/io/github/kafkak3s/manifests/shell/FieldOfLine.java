@@ -7,8 +7,8 @@ import java.util.regex.Pattern;
 
 /**
  * Simulates extracting one field per line, as in {@code cut -d- -f2}, {@code awk -F- '{print $NF}'}
- * and {@code awk '{print $2}'}. Start scripts use this to get a pod ordinal or an ID from {@code
- * meta.properties}. Multiple fields and other awk programs are not supported.
+ * and {@code awk '{print $2}'}. Start scripts use this to get a pod ordinal or an ID from
+ * {@code meta.properties}. Multiple fields and other awk programs are not supported.
  */
 final class FieldOfLine {
   private static final Pattern PRINT =

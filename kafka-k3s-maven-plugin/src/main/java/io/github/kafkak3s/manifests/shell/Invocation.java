@@ -17,7 +17,7 @@ import java.util.Set;
  * @param clearsEnvironment whether {@code env -i} clears the inherited environment
  * @param signalsGroup whether an init wrapper forwards signals to the whole process group
  * @param shell the shell's flags, if the program is a shell; the script is inline with {@code -c}
- * and a file otherwise
+ *     and a file otherwise
  */
 public record Invocation(
     int program,

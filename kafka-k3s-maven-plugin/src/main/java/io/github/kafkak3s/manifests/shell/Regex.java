@@ -41,7 +41,7 @@ final class Regex {
    * Converts a glob pattern. Returns null if the pattern is unknown or has a bracket expression.
    *
    * @param quantifier the quantifier for {@code *}: {@code *} for the longest match, {@code *?} for
-   * the shortest
+   *     the shortest
    * @param before a Java regular expression to prepend
    * @param behind a Java regular expression to append
    */

@@ -12,16 +12,16 @@ import java.util.SortedMap;
  *
  * @param end how the script ends
  * @param starts the programs that become the main process: those started with {@code exec}, and
- * long-running servers such as Kafka's start script; more than one if an unknown condition selects
- * between them
+ *     long-running servers such as Kafka's start script; more than one if an unknown condition
+ *     selects between them
  * @param environment the exported variables at the end of the script; each entry of {@code starts}
- * has its own copy
- * @param files the files written by the script, by path; an unknown directory is rendered by {@link
- * ShellText#toString}
+ *     has its own copy
+ * @param files the files written by the script, by path; an unknown directory is rendered by
+ *     {@link ShellText#toString}
  * @param commands the programs invoked, in order
  * @param unresolved the unsupported constructs, in order
- * @param mayHaveSetMore whether unsupported code may have set variables that are not in {@code
- * environment}
+ * @param mayHaveSetMore whether unsupported code may have set variables that are not in
+ *     {@code environment}
  * @param failure the location and reason of the failure, if the script fails on every known path
  */
 public record ScriptRun(

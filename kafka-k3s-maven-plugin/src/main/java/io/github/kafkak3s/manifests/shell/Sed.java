@@ -5,8 +5,8 @@ import java.util.List;
 import java.util.regex.Matcher;
 
 /**
- * Simulates the {@code sed} commands that are used to fill in templates: {@code s} and {@code
- * /…/d}.
+ * Simulates the {@code sed} commands that are used to fill in templates: {@code s} and
+ * {@code /…/d}.
  */
 record Sed(RunState run, Filters filters) {
   /**

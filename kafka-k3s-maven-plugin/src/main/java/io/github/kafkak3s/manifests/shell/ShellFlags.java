@@ -15,7 +15,7 @@ public record ShellFlags(String letters, int count) {
    * Parses the flags of a shell invocation.
    *
    * @param words the words after the shell's name, such as {@code -euo}, {@code pipefail} and
-   * {@code -c}
+   *     {@code -c}
    */
   public static ShellFlags of(List<String> words) {
     StringBuilder letters = new StringBuilder();

@@ -10,7 +10,7 @@ final class Syntax {
    * A whole script.
    *
    * @param problem the syntax error, or null if there is none; the commands before the error still
-   * run
+   *     run
    */
   record Script(Block body, String problem, int problemLine) {}
 
@@ -36,7 +36,7 @@ final class Syntax {
    * @param then the command to run on success, or null
    * @param otherwise the command to run on failure, or null
    * @param isList whether this is {@code &&} or {@code ||}, which keep the condition's status if
-   * nothing else runs
+   *     nothing else runs
    */
   record Choice(Node condition, Node then, Node otherwise, boolean isList) implements Node {}
 
@@ -70,7 +70,7 @@ final class Syntax {
    *
    * @param name the loop variable of {@code for}, or null
    * @param words the words that {@code for} iterates over, or null if the body may not run once per
-   * word
+   *     word
    */
   record Loop(Node condition, String name, List<Word> words, Node body, int line) implements Node {}
 
@@ -87,8 +87,8 @@ final class Syntax {
    * A redirection.
    *
    * @param descriptor the file descriptor, or -1 for the default
-   * @param operator the operator, such as {@code >}, {@code >>}, {@code <}, {@code >&} or {@code
-   * <<}
+   * @param operator the operator, such as {@code >}, {@code >>}, {@code <}, {@code >&} or
+   *     {@code <<}
    * @param here the here-document, or null
    */
   record Redirect(int descriptor, String operator, Word target, Here here, int line) {}

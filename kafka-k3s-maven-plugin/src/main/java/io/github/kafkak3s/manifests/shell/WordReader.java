@@ -287,8 +287,8 @@ record WordReader(Cursor in) {
   }
 
   /**
-   * Returns whether the text since {@code start} may expand to an array, such as {@code
-   * ${names[@]}}.
+   * Returns whether the text since {@code start} may expand to an array, such as
+   * {@code ${names[@]}}.
    */
   private boolean isList(int start) {
     return in.text.substring(start, in.at).indexOf('@') >= 0;

@@ -19,9 +19,9 @@ import java.util.Optional;
  * The files visible in a container, as far as they can be derived from the bundle.
  *
  * @param configs the files from ConfigMaps and Secrets, mounted or copied by earlier containers, by
- * path
+ *     path
  * @param texts the content of all known files by path, including files written by earlier
- * containers
+ *     containers
  * @param unknown the mounts whose content is not in the bundle
  */
 public record ContainerFiles(

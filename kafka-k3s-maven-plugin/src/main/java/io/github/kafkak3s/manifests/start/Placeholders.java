@@ -10,8 +10,8 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /**
- * Finds and expands variable references in text: {@code ${NAME}}, {@code $(NAME)} and
- * <code>{{NAME}}</code>. The name may have a config provider prefix.
+ * Finds and expands variable references in text: {@code ${NAME}}, {@code $(NAME)} and <code>
+ * {{NAME}}</code>. The name may have a config provider prefix.
  */
 public final class Placeholders {
   private static final Pattern WITHOUT_BRACES = Pattern.compile("[$]([A-Za-z_]\\w*+)");
@@ -24,7 +24,7 @@ public final class Placeholders {
    * @param text the reference as written, such as <code>${env:KAFKA_ID}</code>
    * @param provider the config provider before the colon, or an empty string
    * @param name the rest of the reference, such as <code>KAFKA_ID</code>, including any shell
-   * operator
+   *     operator
    * @param start the index of the reference's first character
    */
   public record Reference(String text, String provider, String name, int start) {
@@ -129,9 +129,9 @@ public final class Placeholders {
   }
 
   /**
-   * Expands {@code $(NAME)} in env, command and args as the kubelet does: {@code $$} becomes {@code
-   * $}, and undefined names are left unchanged. Unknown values become unknown parts. See "Define
-   * Dependent Environment Variables" in the Kubernetes documentation.
+   * Expands {@code $(NAME)} in env, command and args as the kubelet does: {@code $$} becomes
+   * {@code $}, and undefined names are left unchanged. Unknown values become unknown parts. See
+   * "Define Dependent Environment Variables" in the Kubernetes documentation.
    */
   static ShellText expand(String written, Function<String, Optional<Variable>> variables) {
     String text = WrittenText.of(written).raw();

@@ -19,7 +19,7 @@ import java.util.Optional;
  * @param written the files written by the scripts, by path
  * @param formats the {@code kafka-storage format} commands that run before the process
  * @param makesIds whether a script generates a random ID, for example with {@code kafka-storage
- * random-uuid}
+ *     random-uuid}
  * @param scripts the scripts that were analyzed
  * @param runs the result of each script, in the order of {@code scripts}
  * @param unresolved the constructs that could not be analyzed

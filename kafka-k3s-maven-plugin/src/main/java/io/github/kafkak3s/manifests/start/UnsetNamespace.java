@@ -8,8 +8,8 @@ import java.util.Set;
 
 /**
  * Infers the namespace for manifests that specify none and are applied with {@code kubectl -n}. All
- * pods then share one namespace, so a host such as {@code
- * kafka-0.kafka.<unknown>.svc.cluster.local} can be treated as known. Not thread-safe.
+ * pods then share one namespace, so a host such as
+ * {@code kafka-0.kafka.<unknown>.svc.cluster.local} can be treated as known. Not thread-safe.
  */
 public final class UnsetNamespace {
   /**

@@ -9,7 +9,7 @@ import java.util.Optional;
  *
  * @param text the value in this pod with references expanded, as far as it is known
  * @param raw the value as written, without expansion; an empty string if it comes from an unknown
- * source
+ *     source
  * @param place the location of the definition: the {@code env} entry, ConfigMap key or script line
  * @param source the origin of the variable
  */

@@ -14,7 +14,7 @@ import java.util.regex.Pattern;
  * The YAML files in a directory that changed since the merge base with another commit.
  *
  * @param before the file contents at the merge base, keyed by path relative to the directory; empty
- * for a new file
+ *     for a new file
  * @param problem why the comparison failed and how to fix it; empty on success
  */
 public record ChangedFiles(Map<String, Optional<String>> before, String problem) {
@@ -36,7 +36,7 @@ public record ChangedFiles(Map<String, Optional<String>> before, String problem)
    *
    * @param revision a commit or branch
    * @param history CI-specific advice for fetching the history; if empty, a {@code git fetch}
-   * command is suggested
+   *     command is suggested
    */
   public static ChangedFiles of(Path directory, String revision, String history) {
     return of(new Git(directory), revision, history);

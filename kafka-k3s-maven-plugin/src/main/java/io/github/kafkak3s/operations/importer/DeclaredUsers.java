@@ -45,7 +45,7 @@ final class DeclaredUsers {
    * Returns the user names that a node declares.
    *
    * @param listeners the client listener names; users of other listeners are internal and are
-   * ignored
+   *     ignored
    */
   static Set<String> of(KafkaNode node, Set<String> listeners) {
     DeclaredUsers users = new DeclaredUsers();

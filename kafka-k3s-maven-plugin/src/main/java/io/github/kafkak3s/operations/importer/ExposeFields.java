@@ -75,7 +75,7 @@ final class ExposeFields {
    * internal.
    *
    * @param isEncrypted whether the listener has TLS; external access without TLS is rejected
-   * (KK8001)
+   *     (KK8001)
    */
   static String open(String access, boolean isEncrypted) {
     return "Only pods can connect to the external listener " + access + ". Add "

@@ -37,11 +37,11 @@ public record ForeignCluster(
    * @param mechanisms the SASL mechanisms; empty if they are unknown or SASL is not used
    * @param wantsCertificate whether clients authenticate with a certificate
    * @param certificate the Secret with the listener's own certificate; empty if it uses the broker
-   * certificate
+   *     certificate
    * @param expose the {@code expose} field; empty for an internal listener or if {@code openAccess}
-   * is set
+   *     is set
    * @param openAccess a description of external access that {@code expose} cannot represent, or
-   * empty
+   *     empty
    */
   record ForeignListener(
       String name,

@@ -37,10 +37,10 @@ record ForeignNode(String home, int id, Shape shape, Map<String, String> options
    * The volumes of a Kafka node.
    *
    * @param size the volume size as a Kubernetes quantity; the smallest if sizes differ, because a
-   * PVC cannot bind to a smaller volume
+   *     PVC cannot bind to a smaller volume
    * @param storageClass the storage class; empty if not set
    * @param logDir the log directory on each volume that kafka.yaml can reuse; empty if there is
-   * none
+   *     none
    * @param user the user id that owns the log directory; 0 if unknown
    * @param remark a comment about changes made during the import; may be empty
    */

@@ -23,7 +23,7 @@ import java.util.Set;
  * @param uses how each missing ConfigMap or Secret is used, keyed by kind and name
  * @param files the mount paths of the missing ConfigMaps and Secrets
  * @param onDisks the mount paths of persistent volumes other than log directories; kompose turns
- * each bind mount into an empty PVC
+ *     each bind mount into an empty PVC
  */
 record MissingConfig(Map<String, Set<String>> uses, Set<String> files, Set<String> onDisks) {
   private static final Set<String> DISKS = Set.of("persistentVolumeClaim", "hostPath", "nfs");

@@ -21,7 +21,7 @@ final class SecurityFields {
    *
    * @param hasAuthorizer whether the source cluster enforced ACLs
    * @param hasUsers whether users with ACLs are declared; kafka.yaml then needs authentication even
-   * if no listener had it
+   *     if no listener had it
    * @param oauth the {@code oauth} field; empty if unknown
    */
   static List<ForeignListener> put(

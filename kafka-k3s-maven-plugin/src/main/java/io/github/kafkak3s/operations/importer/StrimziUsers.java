@@ -26,7 +26,7 @@ final class StrimziUsers {
    *
    * @param authentication the {@code authentication} value in kafka.yaml
    * @param authorization the authorization section of the {@code Kafka} resource; null if it has
-   * none, so that all clients have full access
+   *     none, so that all clients have full access
    */
   Map<String, Map<String, Object>> read(
       String authentication, YamlNode authorization, List<K8sObject> users) {

@@ -17,7 +17,7 @@ import java.util.function.Function;
  * The drift between the live objects and the committed manifests.
  *
  * @param isByHand whether a differing object's last applied configuration matches the commit, which
- * indicates a manual change
+ *     indicates a manual change
  */
 record Differences(List<FieldDifference> all, boolean isByHand) {
   private static final String APPLIED = "kubectl.kubernetes.io/last-applied-configuration";

@@ -315,7 +315,7 @@ final class FailureLog {
    * minute of the log, most frequent first.
    *
    * @param certificates when the pods got their current certificates; earlier TLS errors concern
-   * replaced pods and are ignored
+   *     replaced pods and are ignored
    */
   List<String> repeatedWarnings(Instant certificates) {
     Map<String, List<String>> kinds = new LinkedHashMap<>();

@@ -34,7 +34,7 @@ record GitOps(boolean isFlux, String namespace, String name) {
    * Parses a reference to an Argo CD Application.
    *
    * @param tracked the first part of a tracking id: {@code name}, or {@code namespace_name} for an
-   * Application outside Argo CD's namespace
+   *     Application outside Argo CD's namespace
    */
   static GitOps ofApplication(String tracked) {
     int separator = tracked.indexOf('_');

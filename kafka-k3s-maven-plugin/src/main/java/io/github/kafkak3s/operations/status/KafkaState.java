@@ -20,13 +20,13 @@ import java.util.stream.Stream;
  * @param isLeaderless whether Kafka is known to have no active controller
  * @param voters the number of voters
  * @param partitions the partitions, keyed by {@code topic-number}; empty without an active
- * controller, because brokers then serve stale metadata
+ *     controller, because brokers then serve stale metadata
  * @param options the dynamic broker settings
  * @param names whether host names resolve in the pod
  * @param fault why the tools cannot connect as clients; empty if they can
  * @param notQueried why the tools could not run; empty if they ran
  * @param unreachable the errors for ready pods whose Kubernetes node does not respond, keyed by pod
- * name
+ *     name
  */
 record KafkaState(
     OptionalInt leader,
@@ -73,7 +73,7 @@ record KafkaState(
    * @param outOfSync the ids of the brokers with out-of-sync replicas
    * @param inSync the ids of the brokers with in-sync replicas
    * @param eligible the ids of the eligible leader replicas (ELR), which may become leader although
-   * they left the ISR
+   *     they left the ISR
    * @param minimum {@code min.insync.replicas}, which Kafka caps at the number of replicas
    */
   record Partition(

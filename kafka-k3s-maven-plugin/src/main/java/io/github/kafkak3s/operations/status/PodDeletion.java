@@ -222,8 +222,8 @@ record PodDeletion(StatusContext context) {
             each -> context.live().podsOf(each).stream().filter(other -> !other.isOlderThan(each)))
         .filter(other -> !other.isReady())
         .findFirst()
-        .map(
-            other -> "its replacement gets the revision on which " + other.name() + " is not ready");
+        .map(other ->
+            "its replacement gets the revision on which " + other.name() + " is not ready");
   }
 
   /**

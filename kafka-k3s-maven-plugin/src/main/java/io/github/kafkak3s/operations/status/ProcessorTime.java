@@ -10,7 +10,7 @@ import java.util.regex.Pattern;
  * @param processors the number of CPUs on the Kubernetes node
  * @param load the node's one-minute load average
  * @param waiting the percentage of the last minute that the pod spent waiting for a CPU; 0 if the
- * kernel does not report it
+ *     kernel does not report it
  * @param throttled the percentage of scheduling periods in which the CPU limit throttled the pod
  */
 record ProcessorTime(int processors, double load, double waiting, double throttled) {

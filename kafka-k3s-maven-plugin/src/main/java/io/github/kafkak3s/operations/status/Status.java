@@ -33,7 +33,7 @@ public record Status(List<Problem> problems, String summary) {
    * Queries and diagnoses the cluster.
    *
    * @param lines receives the state of writes, pods, quorum, partitions and drift as soon as each
-   * is known
+   *     is known
    * @throws ClusterUnreachableException if the cluster does not respond
    */
   public static Status of(

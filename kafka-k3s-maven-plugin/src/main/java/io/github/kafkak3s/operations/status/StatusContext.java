@@ -30,7 +30,7 @@ import java.util.stream.Stream;
  * @param logs the pod logs
  * @param tools the state reported by Kafka, which arrives later than the other results
  * @param certificate a pod's PEM certificate and its certificate reload state; empty if the
- * cert-manager Certificate is sufficient
+ *     cert-manager Certificate is sufficient
  * @param queries runs further queries that only some problems need
  * @param denied the error output of the query for the namespace's objects
  * @param errors the errors of incomplete queries, such as a missing permission

@@ -82,7 +82,8 @@ class DyingParentTest {
   private static void await(Predicate<Process> condition, Process parent) throws Exception {
     long end = System.nanoTime() + TimeUnit.SECONDS.toNanos(SECONDS);
     while (!condition.test(parent)) {
-      assertTrue(parent.isAlive() && System.nanoTime() < end, "the parent did not reach this phase");
+      assertTrue(
+          parent.isAlive() && System.nanoTime() < end, "the parent did not reach this phase");
       Thread.sleep(5);
     }
   }

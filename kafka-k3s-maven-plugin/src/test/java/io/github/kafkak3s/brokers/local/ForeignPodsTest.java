@@ -426,8 +426,8 @@ class ForeignPodsTest {
   }
 
   /**
-   * A listener without a host is reachable on {@code localhost} too. A listener bound to {@code
-   * localhost} is reachable only from its own pod.
+   * A listener without a host is reachable on {@code localhost} too. A listener bound to
+   * {@code localhost} is reachable only from its own pod.
    */
   @ParameterizedTest
   @CsvSource({

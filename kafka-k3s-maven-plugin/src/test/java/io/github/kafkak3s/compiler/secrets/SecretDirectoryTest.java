@@ -124,7 +124,9 @@ class SecretDirectoryTest {
     assertEquals(
         value("orders-user-shop", "client.properties"),
         value("web_orders-user-shop", "client.properties"));
-    assertFalse(texts().containsKey("shop_orders-user-billing.yaml"), "no copy for the cluster's own namespace");
+    assertFalse(
+        texts().containsKey("shop_orders-user-billing.yaml"),
+        "no copy for the cluster's own namespace");
     assertEquals(List.of(), complete(cluster).written());
   }
 

@@ -126,8 +126,8 @@ class EveryFieldTest {
           String pointer = "/" + String.join("/", path) + "/";
           assertTrue(
               places.stream().anyMatch(place -> (place + "/").startsWith(pointer)),
-              () ->
-                  "the values that %s changes map to %s: add the field to SourceMap".formatted(field, places));
+              () -> "the values that %s changes map to %s: add the field to SourceMap"
+                  .formatted(field, places));
           return;
         }
       }

@@ -66,7 +66,8 @@ class KustomizeReadsTest {
     List<Object> list = new ArrayList<>();
     for (String text : texts) {
       data.put("key-" + data.size(), text);
-      if (!(text.startsWith("\t") && text.contains("\n"))) { // Kustomize mangles these in annotations
+      if (!(text.startsWith("\t")
+          && text.contains("\n"))) { // Kustomize mangles these in annotations
         annotations.put("example.org/" + annotations.size(), text);
       }
       list.add(Map.of("name", text, "value", text));

@@ -23,7 +23,7 @@ record BruteForce(int voters, int brokers, int volatilePods, List<Topic> topics,
    *
    * @param minIsr the number of in-sync replicas needed to acknowledge a write
    * @param partitions the replica set of each partition, or an empty set if the topic cannot be
-   * created
+   *     created
    */
   record Topic(int minIsr, Set<Integer> partitions) {}
 

@@ -225,7 +225,8 @@ class BundleStoreTest {
     List<Finding> findings = refused(emission("one", "dev"));
     assertEquals(
         List.of(
-            path + ": error KK0014 unwritable-output: this is a file, but a directory is needed at this path"),
+            path
+                + ": error KK0014 unwritable-output: this is a file, but a directory is needed at this path"),
         texts(findings));
     assertEquals("I was here\n", Files.readString(project.resolve(path)));
   }

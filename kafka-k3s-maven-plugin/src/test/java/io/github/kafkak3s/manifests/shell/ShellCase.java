@@ -13,6 +13,7 @@ import java.util.stream.Collectors;
 
 /**
  * A script of the test corpus. Comments at the top of the script describe its environment:
+ *
  * <pre>
  * #pod kafka-1                    the pod name; in kafka-? the suffix is unknown
  * #env KAFKA_HEAP_OPTS=-Xmx1g     a variable

@@ -22,28 +22,30 @@ import java.util.stream.Collectors;
 /**
  * A simulated Kubernetes cluster. It starts as a healthy deployment of a bundle and is modified by
  * a document from {@code states.yaml}, which has these keys:
+ *
  * <ul>
- * <li>{@code at}: the affected pods; defaults to all Kafka pods
- * <li>{@code format}, {@code kafka}: the status of that container, which is not ready
- * <li>{@code unscheduled}: the scheduler's message
- * <li>{@code events}: maps with {@code reason}, {@code message} and {@code time}; {@code of} names
- * another object than the affected pods, such as {@code StatefulSet/kafka}
- * <li>{@code log}: the log of the unready container
- * <li>{@code bundle}: the committed manifests, either a directory next to {@code states.yaml} or a
- * golden bundle; defaults to {@code smallest}
- * <li>{@code changes}: merge patches, keyed by object; null deletes the object, and a path after a
- * space replaces a single value
- * <li>{@code quorum}, {@code partitions}, {@code options}: the output of Kafka's tools
- * <li>{@code cpu}: the Linux CPU statistics of all pods
- * <li>{@code elsewhere}: the pods and StatefulSets in other namespaces
- * <li>{@code secrets}: the table of Secrets
- * <li>{@code exec}: the error from {@code kubectl exec}
- * <li>{@code unreachable}: the pods whose Kubernetes node does not respond to the API server
- * <li>{@code denied}: the resource that the user may not list, such as {@code configmaps}
- * <li>{@code dns}: the Kubernetes nodes of the CoreDNS pods
- * <li>{@code pem}: the pods' certificate, preceded by their certificate reload state
- * <li>{@code older}: the pods use older defaults, where Kafka reads its certificate only at startup
- * <li>{@code certificate}: the status of the cert-manager Certificate
+ *   <li>{@code at}: the affected pods; defaults to all Kafka pods
+ *   <li>{@code format}, {@code kafka}: the status of that container, which is not ready
+ *   <li>{@code unscheduled}: the scheduler's message
+ *   <li>{@code events}: maps with {@code reason}, {@code message} and {@code time}; {@code of}
+ *       names another object than the affected pods, such as {@code StatefulSet/kafka}
+ *   <li>{@code log}: the log of the unready container
+ *   <li>{@code bundle}: the committed manifests, either a directory next to {@code states.yaml} or
+ *       a golden bundle; defaults to {@code smallest}
+ *   <li>{@code changes}: merge patches, keyed by object; null deletes the object, and a path after
+ *       a space replaces a single value
+ *   <li>{@code quorum}, {@code partitions}, {@code options}: the output of Kafka's tools
+ *   <li>{@code cpu}: the Linux CPU statistics of all pods
+ *   <li>{@code elsewhere}: the pods and StatefulSets in other namespaces
+ *   <li>{@code secrets}: the table of Secrets
+ *   <li>{@code exec}: the error from {@code kubectl exec}
+ *   <li>{@code unreachable}: the pods whose Kubernetes node does not respond to the API server
+ *   <li>{@code denied}: the resource that the user may not list, such as {@code configmaps}
+ *   <li>{@code dns}: the Kubernetes nodes of the CoreDNS pods
+ *   <li>{@code pem}: the pods' certificate, preceded by their certificate reload state
+ *   <li>{@code older}: the pods use older defaults, where Kafka reads its certificate only at
+ *       startup
+ *   <li>{@code certificate}: the status of the cert-manager Certificate
  * </ul>
  */
 final class StateCase implements ClusterQueries {

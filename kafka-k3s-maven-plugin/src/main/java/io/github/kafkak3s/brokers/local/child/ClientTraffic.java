@@ -22,12 +22,13 @@ import org.apache.kafka.common.serialization.LongSerializer;
 /**
  * Produces numbered records at a steady rate and consumes them. It prints these events, each with
  * the partition as the first field:
+ *
  * <ul>
- * <li>{@code sent}: record number, send time
- * <li>{@code acked}: record number, send time, acknowledgement time
- * <li>{@code failed}: record number, send time, failure time, error
- * <li>{@code read}: record number, time at which the tailing consumer received it
- * <li>{@code found}: request time and response time of a repeated read of the oldest record
+ *   <li>{@code sent}: record number, send time
+ *   <li>{@code acked}: record number, send time, acknowledgement time
+ *   <li>{@code failed}: record number, send time, failure time, error
+ *   <li>{@code read}: record number, time at which the tailing consumer received it
+ *   <li>{@code found}: request time and response time of a repeated read of the oldest record
  * </ul>
  */
 final class ClientTraffic {

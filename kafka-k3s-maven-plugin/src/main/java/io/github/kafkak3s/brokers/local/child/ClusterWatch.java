@@ -17,10 +17,11 @@ import org.apache.kafka.common.TopicPartitionInfo;
 
 /**
  * Polls the quorum and partition leaders, and prints these events:
+ *
  * <ul>
- * <li>{@code quorum}, on change: time, quorum leader ID (-1 if no leader responds)
- * <li>{@code partition}, on change: time, partition, leader ID, replica IDs, in-sync replica IDs
- * <li>{@code followed}, on every poll in which all voters have caught up: request time
+ *   <li>{@code quorum}, on change: time, quorum leader ID (-1 if no leader responds)
+ *   <li>{@code partition}, on change: time, partition, leader ID, replica IDs, in-sync replica IDs
+ *   <li>{@code followed}, on every poll in which all voters have caught up: request time
  * </ul>
  */
 final class ClusterWatch {

@@ -21,8 +21,8 @@ import java.util.Properties;
  * <p>Each line consists of tab-separated fields. A request has an ID, a timeout in ms, a verb (see
  * {@link ClientRequests}) and arguments. A response has one line per row, with {@code =}, the ID
  * and the fields. It ends with {@code .} and the ID on success, or with {@code !}, the ID and an
- * error message. Events start with the event name; see {@link ClientTraffic} and {@link
- * ClusterWatch}.
+ * error message. Events start with the event name; see {@link ClientTraffic} and
+ * {@link ClusterWatch}.
  */
 public final class RehearsalClient {
   private final Properties options;

@@ -9,6 +9,6 @@ import java.nio.file.Path;
  * @param listener the listener that the client connects to
  * @param properties the client config file, including {@code bootstrap.servers}
  * @param exception the simple name of the exception expected from {@code Admin.describeTopics} on
- * an existing topic, such as {@code SaslAuthenticationException}
+ *     an existing topic, such as {@code SaslAuthenticationException}
  */
 public record RefusedClient(String what, String listener, Path properties, String exception) {}

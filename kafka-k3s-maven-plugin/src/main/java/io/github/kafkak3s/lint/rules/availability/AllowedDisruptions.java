@@ -57,8 +57,9 @@ record AllowedDisruptions(
   }
 
   /**
-   * Returns help text that recommends {@code maxUnavailable}. If the budget sets {@code
-   * minAvailable}, the text advises replacing it, because the two fields are mutually exclusive.
+   * Returns help text that recommends {@code maxUnavailable}. If the budget sets
+   * {@code minAvailable}, the text advises replacing it, because the two fields are mutually
+   * exclusive.
    */
   String help(int max) {
     return (displayName.startsWith(MIN) ? "replace " + MIN + " by " : "set ") + MAX + ": " + max;

@@ -137,8 +137,8 @@ public final class LivenessKillsStart implements TemplateRule {
 
   /**
    * Returns whether a probe succeeds before the broker is up, because it checks only the process or
-   * the controller port. Kafka starts its controller before its broker ({@code
-   * KafkaRaftServer.startup}).
+   * the controller port. Kafka starts its controller before its broker
+   * ({@code KafkaRaftServer.startup}).
    */
   private static boolean passesEarly(KafkaNode node, Probe probe) {
     return asked(node, probe).isEmpty()

@@ -57,8 +57,8 @@ public final class NoResources implements TemplateRule {
   }
 
   /**
-   * Returns whether a LimitRange gives containers a default memory limit, through its {@code
-   * default} or {@code max} field.
+   * Returns whether a LimitRange gives containers a default memory limit, through its
+   * {@code default} or {@code max} field.
    */
   private static boolean hasDefaults(Workload workload, ManifestModel bundle) {
     return bundle.set().ofKind("LimitRange").stream()

@@ -7,8 +7,8 @@ import java.util.Optional;
 
 /**
  * JVM options that newer Java releases have removed and now reject at startup. Tested with Java 17
- * and 25; the data for other releases comes from HotSpot's list of special flags ({@code
- * arguments.cpp}).
+ * and 25; the data for other releases comes from HotSpot's list of special flags
+ * ({@code arguments.cpp}).
  */
 final class RemovedJvmOptions {
   /** The variables from which Kafka's start scripts and the JVM read options. */

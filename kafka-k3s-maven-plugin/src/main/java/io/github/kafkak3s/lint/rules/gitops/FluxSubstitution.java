@@ -69,8 +69,8 @@ public final class FluxSubstitution implements LintRule {
   }
 
   /**
-   * Returns whether a Flux Kustomization defines the variable, or may define it through {@code
-   * substituteFrom}.
+   * Returns whether a Flux Kustomization defines the variable, or may define it through
+   * {@code substituteFrom}.
    */
   private static boolean isMeant(String text, List<K8sObject> builds) {
     Matcher variable = VARIABLE.matcher(text);

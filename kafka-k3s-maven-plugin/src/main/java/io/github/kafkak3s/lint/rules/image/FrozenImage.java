@@ -21,8 +21,8 @@ public final class FrozenImage implements LintRule {
       Set.of("docker.io", "index.docker.io", "registry-1.docker.io", "registry.hub.docker.com");
 
   /**
-   * Bitnami repositories with no tags left. The other Bitnami repositories still have {@code
-   * latest} (bitnami/containers#83267).
+   * Bitnami repositories with no tags left. The other Bitnami repositories still have
+   * {@code latest} (bitnami/containers#83267).
    */
   private static final Set<String> EMPTY =
       Set.of("bitnami/etcd", "bitnami/kafka", "bitnami/kafka-exporter", "bitnami/zookeeper");

@@ -13,8 +13,8 @@ import java.util.Optional;
 
 /**
  * Detects pods that use their node's DNS, which cannot resolve Services and pods. This happens with
- * {@code dnsPolicy: Default}, and with {@code hostNetwork} unless the policy is {@code
- * ClusterFirstWithHostNet} (Kubernetes, "Pod's DNS Policy").
+ * {@code dnsPolicy: Default}, and with {@code hostNetwork} unless the policy is
+ * {@code ClusterFirstWithHostNet} (Kubernetes, "Pod's DNS Policy").
  */
 final class PodDns {
   private PodDns() {}

@@ -37,8 +37,8 @@ public final class UnresolvableAdvertisedHost implements LintRule {
   private static final String ELSEWHERE = " is only in namespace ";
 
   /**
-   * Matches a placeholder host in brackets (which Kafka strips) or in capitals, such as {@code
-   * [node-ip]} or {@code NODE-IP}.
+   * Matches a placeholder host in brackets (which Kafka strips) or in capitals, such as
+   * {@code [node-ip]} or {@code NODE-IP}.
    */
   private static final String TO_FILL_IN = "\\[[A-Za-z-]+]|[A-Z-]+-(?:IP|ADDRESS|HOSTNAME)";
 

@@ -12,8 +12,8 @@ import io.github.kafkak3s.manifests.start.KafkaStart;
 import java.util.stream.Stream;
 
 /**
- * KK3003: reports a {@code node.id} that is missing or set only under its old name, {@code
- * broker.id}.
+ * KK3003: reports a {@code node.id} that is missing or set only under its old name,
+ * {@code broker.id}.
  */
 public final class MissingNodeId implements NodeRule {
   @Override

@@ -56,8 +56,8 @@ final class TieredStorage {
   }
 
   /**
-   * Reports a cluster with fewer brokers than the replication factor of {@code
-   * __remote_log_metadata}.
+   * Reports a cluster with fewer brokers than the replication factor of
+   * {@code __remote_log_metadata}.
    */
   static void checkBrokers(KafkaCluster cluster, int brokers, Reporter reporter) {
     for (KafkaNode node : cluster.brokers()) {
@@ -121,7 +121,8 @@ final class TieredStorage {
               written.get().keyPlace(),
               "%s is %s, but %s is %s".formatted(option, local.get(), all, total.get()))
           .consequence("the broker exits at startup (ConfigException)")
-          .help("raise the total retention, which includes uploaded segments, or lower the local retention")
+          .help(
+              "raise the total retention, which includes uploaded segments, or lower the local retention")
           .about(option);
     }
   }

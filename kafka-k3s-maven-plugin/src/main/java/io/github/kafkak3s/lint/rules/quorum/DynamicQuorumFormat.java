@@ -171,8 +171,8 @@ public final class DynamicQuorumFormat implements LintRule {
   }
 
   /**
-   * Returns whether a controller may become a voter after it starts, through auto-join or {@code
-   * add-controller}.
+   * Returns whether a controller may become a voter after it starts, through auto-join or
+   * {@code add-controller}.
    */
   private static boolean joins(ManifestModel bundle, KafkaNode node) {
     return !node.declared().complete()

@@ -113,8 +113,7 @@ public final class DanglingReference implements LintRule {
                   ? Severity.INFO
                   : mayLiveOutside || hasNoPeers ? WARNING : ERROR)
           .impact(hasNoPeers ? Impact.IN_PRODUCTION : Impact.CANNOT_RUN)
-          .consequence(
-              hasNoPeers ? "the pod has no DNS name" : consequence(reference))
+          .consequence(hasNoPeers ? "the pod has no DNS name" : consequence(reference))
           .help(
               mayLiveOutside
                   ? "create it before the pods, or add it to the bundle"

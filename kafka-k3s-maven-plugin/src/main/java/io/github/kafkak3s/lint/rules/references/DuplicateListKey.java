@@ -16,8 +16,8 @@ import java.util.Set;
 import java.util.stream.Collectors;
 
 /**
- * KK1009: reports duplicate keys in lists that server-side apply merges by key ({@code
- * x-kubernetes-list-map-keys} in the Kubernetes OpenAPI schema).
+ * KK1009: reports duplicate keys in lists that server-side apply merges by key
+ * ({@code x-kubernetes-list-map-keys} in the Kubernetes OpenAPI schema).
  */
 public final class DuplicateListKey implements LintRule {
   private static final String LAST_USED =

@@ -17,8 +17,8 @@ import java.util.regex.Pattern;
  * A call to a Kafka tool under a name that does not exist in the image.
  *
  * <p>According to their Dockerfiles, apache/kafka has {@code /opt/kafka/bin/kafka-topics.sh} (not
- * on the {@code PATH}), cp-kafka has {@code kafka-topics}, and bitnami/kafka has {@code
- * kafka-topics.sh}.
+ * on the {@code PATH}), cp-kafka has {@code kafka-topics}, and bitnami/kafka has
+ * {@code kafka-topics.sh}.
  *
  * @param name the name used in the call
  * @param known the tool's name in the image, or an empty string if the image has no Kafka tools

@@ -6,8 +6,8 @@ import io.github.kafkak3s.manifests.nodes.KafkaCluster;
 import io.github.kafkak3s.manifests.nodes.KafkaNode;
 
 /**
- * KK3504: reports {@code min.insync.replicas=1}, with which the leader alone can acknowledge {@code
- * acks=all} writes.
+ * KK3504: reports {@code min.insync.replicas=1}, with which the leader alone can acknowledge
+ * {@code acks=all} writes.
  */
 public final class MinIsrOne implements ClusterRule {
   @Override

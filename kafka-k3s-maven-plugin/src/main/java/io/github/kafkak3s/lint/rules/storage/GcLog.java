@@ -13,12 +13,12 @@ import java.util.Optional;
  *
  * @param directory the directory of the log files
  * @param mebibytes the maximum total size of the current and rotated files. {@code filecount}
- * excludes the current file (JDK manual, "java", section "-Xlog Output Mode").
+ *     excludes the current file (JDK manual, "java", section "-Xlog Output Mode").
  */
 record GcLog(String directory, long mebibytes) {
   /**
-   * The total size with the start script's defaults since Kafka 3.9: {@code
-   * filecount=10,filesize=100M}.
+   * The total size with the start script's defaults since Kafka 3.9:
+   * {@code filecount=10,filesize=100M}.
    */
   private static final long DEFAULT_MEBIBYTES = 11 * 100;
 

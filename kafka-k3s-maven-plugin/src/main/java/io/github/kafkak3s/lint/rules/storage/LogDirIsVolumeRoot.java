@@ -17,8 +17,8 @@ import java.util.Set;
 import java.util.regex.Pattern;
 
 /**
- * KK6003: reports a log directory at the root of a volume. A new ext4 volume contains {@code
- * lost+found}, which makes Kafka exit.
+ * KK6003: reports a log directory at the root of a volume. A new ext4 volume contains
+ * {@code lost+found}, which makes Kafka exit.
  */
 public final class LogDirIsVolumeRoot implements TemplateRule {
   /** Matches {@code lost+found}, written literally or as a glob. */

@@ -45,14 +45,13 @@ public final class LogDirOutsideVolume implements ClusterRule {
         .consequence(
             "the container runtime mounts an empty directory at the VOLUME and deletes it with "
                 + "the container: every restart loses all records")
-        .help(
-            ("add a second mount of the claim, {name: %s, mountPath: %s, %s: %s}, which keeps"
-                    + " the existing data in place")
-                .formatted(
-                    mount.volume(),
-                    volume,
-                    subPath.contains("$(") ? "subPathExpr" : "subPath",
-                    subPath))
+        .help(("add a second mount of the claim, {name: %s, mountPath: %s, %s: %s}, which keeps"
+                + " the existing data in place")
+            .formatted(
+                mount.volume(),
+                volume,
+                subPath.contains("$(") ? "subPathExpr" : "subPath",
+                subPath))
         .about(directory.path());
   }
 

@@ -85,8 +85,8 @@ record JobScript(String text, ScriptRun run) {
   }
 
   /**
-   * Returns whether the script later fails if the topic does not exist, by running {@code
-   * kafka-topics --describe} or by searching the topic list for its name.
+   * Returns whether the script later fails if the topic does not exist, by running
+   * {@code kafka-topics --describe} or by searching the topic list for its name.
    */
   private boolean isCheckedLater(Command changing) {
     Optional<String> topic = topic(changing);

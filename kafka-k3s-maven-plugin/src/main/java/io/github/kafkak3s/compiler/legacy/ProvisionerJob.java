@@ -1,11 +1,19 @@
-package io.github.kafkak3s.compiler.render;
+package io.github.kafkak3s.compiler.legacy;
 
 import io.fabric8.kubernetes.api.model.ConfigMap;
 import io.fabric8.kubernetes.api.model.Container;
 import io.fabric8.kubernetes.api.model.GenericKubernetesResource;
 import io.fabric8.kubernetes.api.model.PodSpec;
 import io.github.kafkak3s.compiler.cluster.Cluster;
-import io.github.kafkak3s.compiler.cluster.Security;
+import io.github.kafkak3s.compiler.cluster.Program;
+import io.github.kafkak3s.compiler.render.Containers;
+import io.github.kafkak3s.compiler.render.GenericObject;
+import io.github.kafkak3s.compiler.render.Labels;
+import io.github.kafkak3s.compiler.render.MountPaths;
+import io.github.kafkak3s.compiler.render.PodTemplateRenderer;
+import io.github.kafkak3s.compiler.render.ProgramRenderer;
+import io.github.kafkak3s.compiler.render.ProvisionRenderer;
+import io.github.kafkak3s.compiler.render.ProvisionState;
 import io.github.kafkak3s.core.yaml.Json;
 import java.util.List;
 import java.util.Map;
@@ -14,17 +22,14 @@ import java.util.Map;
  * Renders the provisioning Job used by the first three levels of defaults. Object names end in a
  * content hash, so a change creates new objects and the sync prunes the old ones.
  */
-final class ProvisionJobRenderer {
+final class ProvisionerJob {
   /** The provisioner's exit code for errors that a retry cannot fix. */
-  private static final int IMPOSSIBLE = 2;
+  private static final int PERMANENT_FAILURE_EXIT_CODE = 2;
 
-  private ProvisionJobRenderer() {}
+  private ProvisionerJob() {}
 
   static ConfigMap program(Cluster cluster) {
-    // The old provisioner supports neither deny rules nor host-specific ACLs.
-    boolean isRestricted = cluster.security().filter(Security::hasRestrictions).isPresent();
-    ConfigMap map =
-        ProvisionRenderer.program(cluster, isRestricted ? "provision-5.jar" : "provision-3.jar");
+    ConfigMap map = ProgramRenderer.render(cluster, Program.PROVISION);
     map.setImmutable(true);
     return map;
   }
@@ -53,7 +58,7 @@ final class ProvisionJobRenderer {
         "operator",
         "In",
         "values",
-        List.of(IMPOSSIBLE));
+        List.of(PERMANENT_FAILURE_EXIT_CODE));
     Map<String, Object> spec = Json.object("backoffLimit", 10);
     spec.put(
         "podFailurePolicy",

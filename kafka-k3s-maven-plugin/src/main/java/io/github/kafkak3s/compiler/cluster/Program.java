@@ -1,0 +1,64 @@
+package io.github.kafkak3s.compiler.cluster;
+
+import io.github.kafkak3s.core.diagnostics.Checksum;
+import io.github.kafkak3s.core.diagnostics.Resources;
+import java.util.Base64;
+import java.util.HexFormat;
+import java.util.Map;
+import java.util.concurrent.ConcurrentHashMap;
+
+/** The jars that bundles contain. The build compiles each from a package of {@code src/runtime}. */
+public enum Program {
+  NODE(
+      "node",
+      "runs in Kafka's pods. It decides whether a controller may format an empty disk, reports",
+      "readiness as a Java agent, and replaces Kafka's SSL engine factory to reload certificates."),
+
+  PROVISION(
+      "provision",
+      "is the provisioner. It applies the topics, users and ACLs of kafka.yaml to the cluster",
+      "through Kafka's Admin API.");
+
+  /**
+   * A jar, as it is written to a ConfigMap.
+   *
+   * @param sha256 the digest of the decoded bytes, in hex
+   */
+  public record Jar(String base64, String sha256) {
+    public static Jar of(byte[] bytes) {
+      return new Jar(
+          Base64.getEncoder().encodeToString(bytes), HexFormat.of().formatHex(Checksum.of(bytes)));
+    }
+  }
+
+  /** Each jar is read once, because every environment of a kafka.yaml contains it. */
+  private static final Map<Program, Jar> JARS = new ConcurrentHashMap<>();
+
+  private final String packageName;
+  private final String purpose;
+
+  Program(String packageName, String... purpose) {
+    this.packageName = packageName;
+    this.purpose = String.join("\n", purpose);
+  }
+
+  public String packageName() {
+    return packageName;
+  }
+
+  /** Returns the file name, which is also the ConfigMap key. */
+  public String fileName() {
+    return packageName + ".jar";
+  }
+
+  /** Returns the purpose of the program, in short lines that start with its file name. */
+  public String description() {
+    return fileName() + " " + purpose;
+  }
+
+  /** Returns the jar that was built with this version of the plugin. */
+  public Jar jar() {
+    String resource = "/io/github/kafkak3s/" + packageName + "/" + fileName();
+    return JARS.computeIfAbsent(this, program -> Jar.of(Resources.bytes(Program.class, resource)));
+  }
+}

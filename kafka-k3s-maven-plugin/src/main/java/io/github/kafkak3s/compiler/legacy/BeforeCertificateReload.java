@@ -1,0 +1,68 @@
+package io.github.kafkak3s.compiler.legacy;
+
+import io.fabric8.kubernetes.api.model.ConfigMap;
+import io.fabric8.kubernetes.api.model.Container;
+import io.fabric8.kubernetes.api.model.GenericKubernetesResource;
+import io.fabric8.kubernetes.api.model.HasMetadata;
+import io.fabric8.kubernetes.api.model.apps.StatefulSet;
+import io.github.kafkak3s.compiler.cluster.Cluster;
+import io.github.kafkak3s.compiler.cluster.Pool;
+import io.github.kafkak3s.compiler.render.FormatScript;
+import io.github.kafkak3s.compiler.render.MonitoringRenderer;
+import io.github.kafkak3s.compiler.render.Probes;
+import io.github.kafkak3s.compiler.render.Volumes;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+
+/**
+ * Undoes level 7: Kafka reads the ConfigMap directly instead of a per-pod copy, and loads its
+ * certificate only at startup. Certificates therefore last ten years and are renewed after five, so
+ * that routine upgrades pick them up.
+ */
+record BeforeCertificateReload(Cluster cluster) implements Downgrade {
+  /** Fills in a format script template without the steps that copy the config. */
+  static String scriptWithoutCopy(String template, Cluster cluster, Pool pool) {
+    return FormatScript.fill(
+        template.replace("@restarted@", "").replace("@exec@", "exec "), cluster, pool);
+  }
+
+  @Override
+  public void statefulSet(StatefulSet set, Pool pool) {
+    Downgrade.pod(set).getVolumes().removeIf(volume -> volume.getName().equals(Volumes.COPY));
+    Container format = Downgrade.formatContainer(set);
+    format.setArgs(List.of());
+    format.getVolumeMounts().removeIf(mount -> mount.getName().equals(Volumes.COPY));
+    Container kafka = Downgrade.kafkaContainer(set);
+    kafka.setVolumeMounts(format.getVolumeMounts());
+    kafka.getCommand().removeIf(argument -> argument.startsWith("CLASSPATH="));
+    kafka.getArgs().removeIf(argument -> argument.startsWith("--override="));
+  }
+
+  @Override
+  public void configMap(ConfigMap map, Pool pool) {
+    String script = scriptWithoutCopy(FormatScript.template(cluster, pool), cluster, pool);
+    map.getData().put(FormatScript.SCRIPT_KEY, script);
+    if (!FormatScript.isProgram(cluster, pool) && !Probes.waitsForReplicas(cluster, pool)) {
+      map.setBinaryData(Map.of());
+    }
+  }
+
+  @Override
+  public void other(HasMetadata object) {
+    Downgrade.editExporterConfig(
+        cluster, object, config -> config.replace("      reload_interval: 1m\n", ""));
+    if (object.getKind().equals("Certificate")) {
+      GenericKubernetesResource certificate = (GenericKubernetesResource) object;
+      Map<Object, Object> spec =
+          new LinkedHashMap<>((Map<?, ?>) certificate.getAdditionalProperties().get("spec"));
+      spec.put("duration", "87600h0m0s");
+      spec.put("renewBefore", "43800h0m0s");
+      certificate.setAdditionalProperty("spec", spec);
+    } else if (object.getKind().equals("PrometheusRule")) {
+      String alerts = MonitoringRenderer.resource("alerts.yaml")
+          + Downgrade.resource("certificate-alert-6.yaml");
+      Downgrade.setSpec(object, MonitoringRenderer.fill(alerts, cluster));
+    }
+  }
+}

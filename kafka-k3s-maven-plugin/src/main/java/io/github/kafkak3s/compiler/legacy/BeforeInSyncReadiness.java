@@ -1,0 +1,31 @@
+package io.github.kafkak3s.compiler.legacy;
+
+import io.fabric8.kubernetes.api.model.HasMetadata;
+import io.fabric8.kubernetes.api.model.Service;
+import io.fabric8.kubernetes.api.model.apps.StatefulSet;
+import io.github.kafkak3s.compiler.cluster.Cluster;
+import io.github.kafkak3s.compiler.cluster.Pool;
+import io.github.kafkak3s.compiler.render.Labels;
+import io.github.kafkak3s.compiler.render.Probes;
+import io.github.kafkak3s.core.kafka.Role;
+import java.util.Map;
+import java.util.Optional;
+
+/**
+ * Undoes level 5: a broker is ready once its port is open, and bootstrap Services wait for that.
+ */
+record BeforeInSyncReadiness(Cluster cluster) implements Downgrade {
+  @Override
+  public void statefulSet(StatefulSet set, Pool pool) {
+    Downgrade.kafkaContainer(set).setReadinessProbe(Probes.portReadiness(cluster, pool));
+    set.getSpec().setMinReadySeconds(30);
+  }
+
+  @Override
+  public void other(HasMetadata object) {
+    Map<String, String> allBrokers = Labels.selectingNodes(cluster, Optional.of(Role.BROKER));
+    if (object instanceof Service service && allBrokers.equals(service.getSpec().getSelector())) {
+      service.getSpec().setPublishNotReadyAddresses(null);
+    }
+  }
+}

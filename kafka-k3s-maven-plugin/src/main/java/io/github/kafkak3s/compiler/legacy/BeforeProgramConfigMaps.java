@@ -1,0 +1,42 @@
+package io.github.kafkak3s.compiler.legacy;
+
+import io.fabric8.kubernetes.api.model.ConfigMap;
+import io.fabric8.kubernetes.api.model.HasMetadata;
+import io.fabric8.kubernetes.api.model.Volume;
+import io.fabric8.kubernetes.api.model.apps.StatefulSet;
+import io.github.kafkak3s.compiler.cluster.Cluster;
+import io.github.kafkak3s.compiler.cluster.Pool;
+import io.github.kafkak3s.compiler.cluster.Program;
+import io.github.kafkak3s.compiler.render.AdmissionPolicyRenderer;
+import io.github.kafkak3s.compiler.render.ProgramRenderer;
+import io.github.kafkak3s.compiler.render.Volumes;
+import java.util.List;
+
+/** Undoes level 8: {@code node.jar} is part of the ConfigMap of each pool that runs it. */
+record BeforeProgramConfigMaps(Cluster cluster) implements Downgrade {
+  static boolean isNodeProgram(Cluster cluster, HasMetadata object) {
+    return object instanceof ConfigMap
+        && object.getMetadata().getName().equals(ProgramRenderer.name(cluster, Program.NODE));
+  }
+
+  @Override
+  public void statefulSet(StatefulSet set, Pool pool) {
+    List<Volume> volumes = Downgrade.pod(set).getVolumes();
+    volumes.set(0, Volumes.configMap(volumes.get(0).getName(), pool.configMapName()));
+  }
+
+  @Override
+  public void configMap(ConfigMap map, Pool pool) {
+    if (ProgramRenderer.needsNodeJar(cluster, pool)) {
+      map.setBinaryData(ProgramRenderer.render(cluster, Program.NODE).getBinaryData());
+    }
+  }
+
+  @Override
+  public void other(HasMetadata object) {
+    if (object.getKind().equals(AdmissionPolicyRenderer.POLICY)) {
+      String program = ", 'configmaps/" + ProgramRenderer.name(cluster, Program.NODE) + "'";
+      Downgrade.setSpec(object, AdmissionPolicyRenderer.spec(cluster).replace(program, ""));
+    }
+  }
+}

@@ -1,0 +1,53 @@
+package io.github.kafkak3s.compiler.legacy;
+
+import io.fabric8.kubernetes.api.model.ConfigMap;
+import io.fabric8.kubernetes.api.model.HasMetadata;
+import io.fabric8.kubernetes.api.model.apps.StatefulSet;
+import io.fabric8.kubernetes.api.model.networking.v1.NetworkPolicy;
+import io.github.kafkak3s.compiler.cluster.Cluster;
+import io.github.kafkak3s.compiler.cluster.Pool;
+import io.github.kafkak3s.compiler.render.ExporterRenderer;
+import io.github.kafkak3s.compiler.render.MonitoringRenderer;
+import java.util.Map;
+
+/**
+ * Undoes level 4, apart from the provisioner ({@link ProvisionerJob}): PVC templates have no
+ * status, Kafka's own pods are not admitted as clients, and certificate expiry is not monitored.
+ */
+record BeforeProvisionerDeployment(Cluster cluster) implements Downgrade {
+  @Override
+  public void statefulSet(StatefulSet set, Pool pool) {
+    set.getSpec().getVolumeClaimTemplates().forEach(claim -> claim.setStatus(null));
+  }
+
+  @Override
+  public void other(HasMetadata object) {
+    Downgrade.editExporterConfig(
+        cluster,
+        object,
+        config -> config
+            .replace(ExporterRenderer.TARGETS, "")
+            .replace(", tlscheck]", "]")
+            .replaceFirst("(?s)  tlscheck:\n.*", ""));
+    String name = object.getMetadata().getName();
+    if (object instanceof NetworkPolicy policy && name.equals(cluster.name())) {
+      // Only the first rule, for replication, admits Kafka's own pods.
+      policy.getSpec().getIngress().stream()
+          .skip(1)
+          .filter(rule -> !rule.getFrom().isEmpty())
+          .forEach(rule -> rule.setFrom(rule.getFrom().stream()
+              .filter(peer -> !policy.getSpec().getPodSelector().equals(peer.getPodSelector()))
+              .toList()));
+    } else if (object instanceof ConfigMap map
+        && name.equals(MonitoringRenderer.dashboardName(cluster))) {
+      String file = map.getData().keySet().iterator().next();
+      map.setData(Map.of(file, filled("dashboard-3.json")));
+    } else if (object.getKind().equals("PrometheusRule")) {
+      Downgrade.setSpec(object, filled("alerts-3.yaml"));
+    }
+  }
+
+  private String filled(String resource) {
+    return MonitoringRenderer.fill(Downgrade.resource(resource), cluster);
+  }
+}

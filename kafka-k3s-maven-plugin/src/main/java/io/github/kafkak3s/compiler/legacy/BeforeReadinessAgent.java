@@ -1,0 +1,36 @@
+package io.github.kafkak3s.compiler.legacy;
+
+import io.fabric8.kubernetes.api.model.ConfigMap;
+import io.fabric8.kubernetes.api.model.Container;
+import io.fabric8.kubernetes.api.model.apps.StatefulSet;
+import io.github.kafkak3s.compiler.cluster.Cluster;
+import io.github.kafkak3s.compiler.cluster.Pool;
+import io.github.kafkak3s.compiler.render.FormatScript;
+import io.github.kafkak3s.compiler.render.Probes;
+import java.util.Map;
+
+/**
+ * Undoes level 6: the readiness probe runs a Kafka tool instead of reading the status of the Java
+ * agent. If the pod has no memory to spare for the tool, the probe only checks the port.
+ */
+record BeforeReadinessAgent(Cluster cluster) implements Downgrade {
+  @Override
+  public void statefulSet(StatefulSet set, Pool pool) {
+    Container kafka = Downgrade.kafkaContainer(set);
+    String agent = Probes.agent();
+    kafka.getCommand().remove("KAFKA_OPTS=" + agent);
+    kafka.getCommand().replaceAll(argument -> argument.replace(agent + " ", ""));
+    if (ReadinessScript.isUsedBy(cluster, pool)) {
+      kafka.setReadinessProbe(ReadinessScript.probe());
+    } else {
+      new BeforeInSyncReadiness(cluster).statefulSet(set, pool);
+    }
+  }
+
+  @Override
+  public void configMap(ConfigMap map, Pool pool) {
+    if (!FormatScript.isProgram(cluster, pool)) {
+      map.setBinaryData(Map.of());
+    }
+  }
+}

@@ -1,0 +1,50 @@
+package io.github.kafkak3s.compiler.legacy;
+
+import io.fabric8.kubernetes.api.model.ConfigMap;
+import io.fabric8.kubernetes.api.model.Container;
+import io.fabric8.kubernetes.api.model.HasMetadata;
+import io.fabric8.kubernetes.api.model.Namespace;
+import io.fabric8.kubernetes.api.model.Probe;
+import io.fabric8.kubernetes.api.model.apps.StatefulSet;
+import io.github.kafkak3s.compiler.cluster.Cluster;
+import io.github.kafkak3s.compiler.cluster.Pool;
+import io.github.kafkak3s.compiler.render.FormatScript;
+import io.github.kafkak3s.compiler.render.Labels;
+import java.util.List;
+import java.util.Map;
+
+/**
+ * Undoes level 3: the format script ignores data of other installations, the startup probe waits 15
+ * minutes for any disk, a failed pod's status has no log, and the Namespace has the cluster's
+ * labels and always enforces Pod Security.
+ */
+record BeforeSaferStartup(Cluster cluster) implements Downgrade {
+  @Override
+  public void statefulSet(StatefulSet set, Pool pool) {
+    Downgrade.formatContainer(set).setTerminationMessagePolicy(null);
+    Container kafka = Downgrade.kafkaContainer(set);
+    kafka.setTerminationMessagePolicy(null);
+    Probe startup = kafka.getStartupProbe();
+    startup.setFailureThreshold(15 * 60 / startup.getPeriodSeconds());
+  }
+
+  @Override
+  public void configMap(ConfigMap map, Pool pool) {
+    String template = Downgrade.resource("format-first.sh");
+    map.getData()
+        .put(
+            FormatScript.SCRIPT_KEY,
+            BeforeCertificateReload.scriptWithoutCopy(template, cluster, pool));
+  }
+
+  @Override
+  public void other(HasMetadata object) {
+    if (object instanceof Namespace) {
+      Map<String, String> labels = Labels.common(cluster);
+      for (String mode : List.of("enforce", "audit", "warn")) {
+        labels.put("pod-security.kubernetes.io/" + mode, "restricted");
+      }
+      object.getMetadata().setLabels(Labels.withOwn(labels, cluster.labels()));
+    }
+  }
+}

@@ -1,0 +1,66 @@
+package io.github.kafkak3s.compiler.legacy;
+
+import io.fabric8.kubernetes.api.model.ConfigMap;
+import io.fabric8.kubernetes.api.model.Container;
+import io.fabric8.kubernetes.api.model.EnvVar;
+import io.fabric8.kubernetes.api.model.GenericKubernetesResource;
+import io.fabric8.kubernetes.api.model.HasMetadata;
+import io.fabric8.kubernetes.api.model.PodSpec;
+import io.fabric8.kubernetes.api.model.apps.Deployment;
+import io.fabric8.kubernetes.api.model.apps.StatefulSet;
+import io.github.kafkak3s.compiler.cluster.Cluster;
+import io.github.kafkak3s.compiler.cluster.Pool;
+import io.github.kafkak3s.compiler.render.ExporterRenderer;
+import io.github.kafkak3s.compiler.render.GenericObject;
+import io.github.kafkak3s.core.diagnostics.Resources;
+import java.util.function.UnaryOperator;
+
+/** Undoes one change of the generated output, by modifying rendered objects in place. */
+interface Downgrade {
+  /** Modifies the StatefulSet of a pool. */
+  default void statefulSet(StatefulSet set, Pool pool) {}
+
+  /** Modifies the ConfigMap of a pool. */
+  default void configMap(ConfigMap map, Pool pool) {}
+
+  /** Modifies an object that does not belong to a pool. */
+  default void other(HasMetadata object) {}
+
+  static PodSpec pod(StatefulSet set) {
+    return set.getSpec().getTemplate().getSpec();
+  }
+
+  static Container kafkaContainer(StatefulSet set) {
+    return pod(set).getContainers().get(0);
+  }
+
+  static Container formatContainer(StatefulSet set) {
+    return pod(set).getInitContainers().get(0);
+  }
+
+  /** Rewrites the collector config if the object is the Deployment of the metrics exporter. */
+  static void editExporterConfig(Cluster cluster, HasMetadata object, UnaryOperator<String> edit) {
+    if (object instanceof Deployment deployment
+        && deployment.getMetadata().getName().equals(ExporterRenderer.name(cluster))) {
+      EnvVar config = deployment
+          .getSpec()
+          .getTemplate()
+          .getSpec()
+          .getContainers()
+          .get(0)
+          .getEnv()
+          .get(0);
+      config.setValue(edit.apply(config.getValue()));
+    }
+  }
+
+  /** Replaces the spec of an untyped object with the given YAML. */
+  static void setSpec(HasMetadata object, String yaml) {
+    ((GenericKubernetesResource) object).setAdditionalProperty("spec", GenericObject.spec(yaml));
+  }
+
+  /** Returns a resource of this package. */
+  static String resource(String name) {
+    return Resources.text(Downgrade.class, name);
+  }
+}

@@ -1,0 +1,30 @@
+package io.github.kafkak3s.compiler.legacy;
+
+import io.fabric8.kubernetes.api.model.HasMetadata;
+import io.github.kafkak3s.compiler.cluster.Cluster;
+import io.github.kafkak3s.compiler.render.AdmissionPolicyRenderer;
+import java.util.List;
+import java.util.Set;
+
+/** Restores the first admission policy, which is deleted together with the bundle. */
+record FirstAdmissionPolicy(Cluster cluster) implements Downgrade {
+  static final Set<String> PRUNED_LAST = Set.of(
+      "ConfigMap",
+      "PodDisruptionBudget",
+      "StatefulSet",
+      AdmissionPolicyRenderer.POLICY,
+      AdmissionPolicyRenderer.BINDING);
+
+  @Override
+  public void other(HasMetadata object) {
+    boolean isPolicy = object.getKind().equals(AdmissionPolicyRenderer.POLICY);
+    if (isPolicy) {
+      String template = Downgrade.resource("first-admission-policy.yaml");
+      Downgrade.setSpec(object, AdmissionPolicyRenderer.fill(template, cluster));
+    }
+    if (isPolicy || object.getKind().equals(AdmissionPolicyRenderer.BINDING)) {
+      object.getMetadata().setFinalizers(List.of());
+      object.getMetadata().setAnnotations(cluster.annotations());
+    }
+  }
+}

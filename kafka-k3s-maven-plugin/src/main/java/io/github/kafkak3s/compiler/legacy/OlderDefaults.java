@@ -1,0 +1,108 @@
+package io.github.kafkak3s.compiler.legacy;
+
+import io.fabric8.kubernetes.api.model.ConfigMap;
+import io.fabric8.kubernetes.api.model.HasMetadata;
+import io.fabric8.kubernetes.api.model.apps.StatefulSet;
+import io.github.kafkak3s.compiler.cluster.Cluster;
+import io.github.kafkak3s.compiler.cluster.Defaults;
+import io.github.kafkak3s.compiler.cluster.Defaults.Level;
+import io.github.kafkak3s.compiler.cluster.Defaults.Provisioner;
+import io.github.kafkak3s.compiler.cluster.Pool;
+import io.github.kafkak3s.compiler.render.Compatibility;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+
+/** Applies the downgrades that a cluster's {@link Defaults} require. */
+public final class OlderDefaults implements Compatibility {
+  private final Cluster cluster;
+  private final Defaults defaults;
+  private final List<Downgrade> downgrades = new ArrayList<>();
+
+  public OlderDefaults(Cluster cluster) {
+    this.cluster = cluster;
+    this.defaults = cluster.defaults();
+    for (int number = Level.newest().number(); number > defaults.level().number(); number--) {
+      downgrades.add(undo(Level.ofNumber(number)));
+    }
+    if (!defaults.formedSince(Level.READINESS_AGENT) && defaults.since(Level.IN_SYNC_READINESS)) {
+      downgrades.add(new ReadinessScript(cluster));
+    }
+    if (defaults.provisioner() != Provisioner.CURRENT) {
+      downgrades.add(new ReleasedProvisioner(cluster));
+    }
+    if (defaults.hasFirstPolicy()) {
+      downgrades.add(new FirstAdmissionPolicy(cluster));
+    }
+  }
+
+  private Downgrade undo(Level level) {
+    return switch (level) {
+      case PROGRAM_CONFIG_MAPS -> new BeforeProgramConfigMaps(cluster);
+      case CERTIFICATE_RELOAD -> new BeforeCertificateReload(cluster);
+      case READINESS_AGENT -> new BeforeReadinessAgent(cluster);
+      case IN_SYNC_READINESS -> new BeforeInSyncReadiness(cluster);
+      case PROVISIONER_DEPLOYMENT -> new BeforeProvisionerDeployment(cluster);
+      case SAFER_STARTUP -> new BeforeSaferStartup(cluster);
+      case STABLE_ANTI_AFFINITY -> new BeforeStableAntiAffinity(cluster);
+      case INITIAL -> throw new IllegalArgumentException("there is no level before " + level);
+    };
+  }
+
+  /**
+   * Returns the newest level that one rolling update can safely reach from a committed level.
+   *
+   * <p>Brokers at level 6 load {@code node.jar} directly from their pool's ConfigMap. Level 8
+   * removes it from there, so a container that restarted before its pod was replaced could not
+   * start. Such a bundle first moves to level 7, at which each pod keeps a copy.
+   */
+  public static Level reachableFrom(Level committed) {
+    return committed == Level.READINESS_AGENT ? Level.CERTIFICATE_RELOAD : Level.newest();
+  }
+
+  @Override
+  public boolean includes(HasMetadata object) {
+    return defaults.since(Level.PROGRAM_CONFIG_MAPS)
+        || !BeforeProgramConfigMaps.isNodeProgram(cluster, object);
+  }
+
+  @Override
+  public void adjust(HasMetadata object, Optional<Pool> pool) {
+    for (Downgrade downgrade : downgrades) {
+      if (pool.isEmpty()) {
+        downgrade.other(object);
+      } else if (object instanceof StatefulSet set) {
+        downgrade.statefulSet(set, pool.get());
+      } else {
+        downgrade.configMap((ConfigMap) object, pool.get());
+      }
+    }
+  }
+
+  @Override
+  public boolean replaceProvisioner(HashedObjects objects) {
+    if (defaults.hasProvisionJob()) {
+      String program = objects.add(ProvisionerJob.program(cluster));
+      String state = objects.add(ProvisionerJob.state(cluster));
+      objects.add(ProvisionerJob.job(cluster, state, program));
+    }
+    return defaults.hasProvisionJob();
+  }
+
+  @Override
+  public boolean checksumsFormatScript() {
+    return !defaults.since(Level.SAFER_STARTUP);
+  }
+
+  @Override
+  public boolean appendsPatchedVariables() {
+    return defaults.since(Level.CERTIFICATE_RELOAD);
+  }
+
+  @Override
+  public boolean isPrunedLast(String kind) {
+    return defaults.hasFirstPolicy()
+        ? FirstAdmissionPolicy.PRUNED_LAST.contains(kind)
+        : Compatibility.super.isPrunedLast(kind);
+  }
+}

@@ -1,0 +1,59 @@
+package io.github.kafkak3s.compiler.legacy;
+
+import io.fabric8.kubernetes.api.model.ConfigMap;
+import io.fabric8.kubernetes.api.model.ExecAction;
+import io.fabric8.kubernetes.api.model.Probe;
+import io.github.kafkak3s.compiler.cluster.Cluster;
+import io.github.kafkak3s.compiler.cluster.Listener;
+import io.github.kafkak3s.compiler.cluster.Pool;
+import io.github.kafkak3s.compiler.render.MountPaths;
+import io.github.kafkak3s.compiler.render.Probes;
+import io.github.kafkak3s.compiler.render.ProvisionState;
+import io.github.kafkak3s.core.kubernetes.Quantity;
+import io.github.kafkak3s.manifests.nodes.InSyncScript;
+import java.util.List;
+
+/**
+ * The readiness script of level 5, which runs a Kafka tool. A cluster that formed before level 6
+ * keeps the script at later levels, because pods that have not been replaced yet still run it.
+ */
+record ReadinessScript(Cluster cluster) implements Downgrade {
+  /**
+   * The non-heap memory that the script needs, in MiB: 150 for the broker and 90 for the tool, both
+   * measured. With less, the container may be OOMKilled.
+   */
+  private static final int MIN_NON_HEAP_MEBIBYTES = 256;
+
+  /** The timeout for the tool, which takes about 30 s on a busy single-board computer. */
+  private static final int TOOL_SECONDS = 50;
+
+  static boolean isUsedBy(Cluster cluster, Pool pool) {
+    long limit = Quantity.of(pool.resources().limits().get("memory")).mebibytes();
+    return Probes.waitsForReplicas(cluster, pool)
+        && limit - pool.resources().heapMebibytes() >= MIN_NON_HEAP_MEBIBYTES;
+  }
+
+  static Probe probe() {
+    Probe probe = new Probe();
+    probe.setExec(new ExecAction(List.of("/bin/sh", MountPaths.config(InSyncScript.KEY))));
+    // On timeout the kubelet kills only the shell, so the tool must time out first.
+    return Probes.timed(probe, 10, TOOL_SECONDS + 10, 3);
+  }
+
+  @Override
+  public void configMap(ConfigMap map, Pool pool) {
+    if (isUsedBy(cluster, pool)) {
+      map.getData().put(InSyncScript.KEY, script());
+    }
+  }
+
+  private String script() {
+    String tool = "timeout " + TOOL_SECONDS + " " + cluster.image().kind().tool("kafka-topics");
+    // Use the inter-broker listener, which every broker has even during a listener change.
+    boolean isEncrypted = cluster.listenersFor(Listener.Purpose.BROKERS).get(0).isEncrypted();
+    String client = " --command-config " + MountPaths.config(ProvisionState.CLIENT_KEY);
+    return new InSyncScript(
+            MountPaths.CONFIG, MountPaths.TMP, "/proc/1/stat", tool + (isEncrypted ? client : ""))
+        .text();
+  }
+}

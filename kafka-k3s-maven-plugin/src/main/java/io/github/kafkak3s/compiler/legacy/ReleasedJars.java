@@ -1,0 +1,87 @@
+package io.github.kafkak3s.compiler.legacy;
+
+import io.github.kafkak3s.compiler.cluster.Defaults.Level;
+import io.github.kafkak3s.compiler.cluster.Program;
+import java.util.Base64;
+import java.util.Collection;
+import java.util.EnumMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Collectors;
+
+/**
+ * Recognizes the jars of released plugin versions in committed bundles.
+ *
+ * <p>The plugin contains only their digests. A committed jar is kept if its digest is listed here.
+ * Any other jar is replaced with the current jar, so {@code check} fails if a jar was modified.
+ */
+public final class ReleasedJars {
+  /** A released jar, and the newest level whose pods it can serve. */
+  private record Release(Program program, Level newestLevel, String sha256) {}
+
+  private static final List<Release> RELEASES = List.of(
+      new Release(
+          Program.NODE,
+          Level.READINESS_AGENT,
+          "a4dad8030ede2a713f204afecd9edb5be7522e743ef32fb032efa0925e113e1b"),
+      new Release(
+          Program.NODE,
+          Level.CERTIFICATE_RELOAD,
+          "479b7065bed14802408250e03904ee8a9c5ab1f5c0710d52806810f86c378048"),
+      new Release(
+          Program.PROVISION,
+          Level.SAFER_STARTUP,
+          "33bc96f7fcc7c6aedbc71d383298fddd560d249986fd23969d9f644c4dece26e"),
+      new Release(
+          Program.PROVISION,
+          Level.IN_SYNC_READINESS,
+          "4aad627f54efae5c46164508e5b7b55a3e2c455fcc375d761fa21e2219d12e08"),
+      new Release(
+          Program.PROVISION,
+          Level.CERTIFICATE_RELOAD,
+          "049f51145bbd5c6af2367ed951a77f1b5a6dfb68ed3174030f0036838c5717c2"));
+
+  private ReleasedJars() {}
+
+  /**
+   * Returns the released jars in a bundle.
+   *
+   * @param configMaps the text of the bundle's committed ConfigMaps
+   */
+  public static Map<Program, Program.Jar> find(Collection<String> configMaps, Level level) {
+    Map<Program, Program.Jar> jars = new EnumMap<>(Program.class);
+    for (Program program : Program.values()) {
+      Set<String> digests = RELEASES.stream()
+          .filter(release ->
+              release.program() == program && level.compareTo(release.newestLevel()) <= 0)
+          .map(Release::sha256)
+          .collect(Collectors.toSet());
+      if (!digests.isEmpty()) {
+        configMaps.stream()
+            .flatMap(text -> read(text, program).stream())
+            .filter(jar -> digests.contains(jar.sha256()))
+            .findFirst()
+            .ifPresent(jar -> jars.put(program, jar));
+      }
+    }
+    return jars;
+  }
+
+  /** Reads the jar by its line, which also works if the file has merge conflict markers. */
+  private static Optional<Program.Jar> read(String configMap, Program program) {
+    String key = "\n  " + program.fileName() + ": ";
+    int start = configMap.indexOf(key);
+    if (start < 0) {
+      return Optional.empty();
+    }
+    int end = configMap.indexOf('\n', start + 1);
+    String base64 = configMap.substring(start + key.length(), end < 0 ? configMap.length() : end);
+    try {
+      return Optional.of(Program.Jar.of(Base64.getDecoder().decode(base64)));
+    } catch (IllegalArgumentException notBase64) {
+      return Optional.empty();
+    }
+  }
+}

@@ -1,0 +1,28 @@
+package io.github.kafkak3s.compiler.legacy;
+
+import io.fabric8.kubernetes.api.model.HasMetadata;
+import io.fabric8.kubernetes.api.model.apps.Deployment;
+import io.github.kafkak3s.compiler.cluster.Cluster;
+import io.github.kafkak3s.compiler.cluster.Defaults.Level;
+import io.github.kafkak3s.compiler.cluster.Program;
+import io.github.kafkak3s.compiler.render.ProgramRenderer;
+import io.github.kafkak3s.compiler.render.ProvisionRenderer;
+
+/**
+ * Restores the provisioner of levels 4 to 7. A bundle keeps it, with its committed jar, for as long
+ * as its Deployment would otherwise stay unchanged.
+ */
+record ReleasedProvisioner(Cluster cluster) implements Downgrade {
+  @Override
+  public void other(HasMetadata object) {
+    String name = object.getMetadata().getName();
+    if (name.equals(ProgramRenderer.name(cluster, Program.PROVISION))) {
+      object.getMetadata().getAnnotations().remove(ProgramRenderer.SHA_256);
+    } else if (object instanceof Deployment deployment
+        && name.equals(ProvisionRenderer.name(cluster))
+        && !cluster.hasGrown()
+        && !cluster.defaults().since(Level.IN_SYNC_READINESS)) {
+      deployment.getSpec().setProgressDeadlineSeconds(null);
+    }
+  }
+}

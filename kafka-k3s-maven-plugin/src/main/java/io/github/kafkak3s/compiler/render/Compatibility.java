@@ -1,0 +1,51 @@
+package io.github.kafkak3s.compiler.render;
+
+import io.fabric8.kubernetes.api.model.HasMetadata;
+import io.github.kafkak3s.compiler.cluster.Pool;
+import java.util.Optional;
+
+/**
+ * The extension points through which {@code compiler.legacy} turns the current output into the
+ * output of an older bundle. The default methods change nothing.
+ */
+public interface Compatibility {
+  Compatibility NONE = new Compatibility() {};
+
+  /** Receives objects whose names get a content hash as a suffix. */
+  interface HashedObjects {
+    /** Adds the object to the bundle and returns its full name. */
+    String add(HasMetadata object);
+  }
+
+  /** Returns whether the bundle contains the object. */
+  default boolean includes(HasMetadata object) {
+    return true;
+  }
+
+  /**
+   * Modifies an object before the user's patches are applied.
+   *
+   * @param pool the pool, if the object is a pool's ConfigMap or StatefulSet
+   */
+  default void adjust(HasMetadata object, Optional<Pool> pool) {}
+
+  /** Adds objects that replace the provisioner's Deployment, and returns whether it did. */
+  default boolean replaceProvisioner(HashedObjects objects) {
+    return false;
+  }
+
+  /** Returns whether a change of the format script restarts the pods. */
+  default boolean checksumsFormatScript() {
+    return false;
+  }
+
+  /** Returns whether patched variables such as {@code KAFKA_OPTS} are appended to the command. */
+  default boolean appendsPatchedVariables() {
+    return true;
+  }
+
+  /** Returns whether Argo CD must prune an object of the given kind last. */
+  default boolean isPrunedLast(String kind) {
+    return AdmissionPolicyRenderer.PRUNED_LAST.contains(kind);
+  }
+}

@@ -1,0 +1,63 @@
+package io.github.kafkak3s.compiler.render;
+
+import io.fabric8.kubernetes.api.model.ConfigMap;
+import io.github.kafkak3s.compiler.cluster.Cluster;
+import io.github.kafkak3s.compiler.cluster.Pool;
+import io.github.kafkak3s.compiler.cluster.Program;
+import io.github.kafkak3s.core.yaml.YamlTrees;
+import java.util.Map;
+
+/** Renders the ConfigMap of a {@link Program}, which holds only the jar and its digest. */
+public final class ProgramRenderer {
+  /** The annotation with the SHA-256 of the jar. */
+  public static final String SHA_256 = "kafka-k3s/jar-sha256";
+
+  private ProgramRenderer() {}
+
+  public static String name(Cluster cluster, Program program) {
+    return cluster.name() + "-" + program.packageName() + "-program";
+  }
+
+  /**
+   * Returns the jar that a cluster runs: its committed jar if that is kept, else the current jar.
+   */
+  public static Program.Jar jar(Cluster cluster, Program program) {
+    Program.Jar kept = cluster.defaults().releasedJars().get(program);
+    return kept == null ? program.jar() : kept;
+  }
+
+  public static ConfigMap render(Cluster cluster, Program program) {
+    Program.Jar jar = jar(cluster, program);
+    ConfigMap map = ConfigMapRenderer.of(cluster, name(cluster, program), Map.of());
+    map.getMetadata().getAnnotations().put(SHA_256, jar.sha256());
+    map.setBinaryData(Map.of(program.fileName(), jar.base64()));
+    return map;
+  }
+
+  /** Returns whether any pod of the cluster runs {@code node.jar}. */
+  static boolean needsNodeJar(Cluster cluster) {
+    return cluster.pools().stream().anyMatch(pool -> needsNodeJar(cluster, pool));
+  }
+
+  /** Returns whether the pods of a pool run any part of {@code node.jar}. */
+  public static boolean needsNodeJar(Cluster cluster, Pool pool) {
+    return FormatScript.isProgram(cluster, pool)
+        || Probes.waitsForReplicas(cluster, pool)
+        || cluster.security().isPresent();
+  }
+
+  /** Returns the comment for the file of a program's ConfigMap; empty for other objects. */
+  static String comment(Map<String, Object> object) {
+    if (YamlTrees.at(object, "metadata", "annotations", SHA_256) == null) {
+      return "";
+    }
+    for (Program program : Program.values()) {
+      if (YamlTrees.at(object, "binaryData", program.fileName()) != null) {
+        return program.description()
+            + "\nSource, permissions and how to verify the SHA-256:"
+            + "\nmvn kafka-k3s:explain -Dpage=what-runs-in-your-cluster";
+      }
+    }
+    return "";
+  }
+}

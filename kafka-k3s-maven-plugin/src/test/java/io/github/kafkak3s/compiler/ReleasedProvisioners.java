@@ -1,0 +1,66 @@
+package io.github.kafkak3s.compiler;
+
+import io.github.kafkak3s.CaseFiles;
+import io.github.kafkak3s.compiler.cluster.Defaults;
+import io.github.kafkak3s.compiler.cluster.Defaults.Level;
+import io.github.kafkak3s.compiler.cluster.Defaults.Provisioner;
+import io.github.kafkak3s.compiler.cluster.Program;
+import io.github.kafkak3s.compiler.spec.KafkaFile;
+import io.github.kafkak3s.compiler.spec.KafkaFileReader;
+import io.github.kafkak3s.core.diagnostics.Findings;
+import io.github.kafkak3s.core.kafka.OptionCatalogues;
+import io.github.kafkak3s.manifests.bundle.Ownership;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.util.Base64;
+import java.util.Map;
+import java.util.TreeMap;
+
+/** Reconstructs the committed jars and provisioner of fixtures that store only checksums. */
+final class ReleasedProvisioners {
+  private ReleasedProvisioners() {}
+
+  /** Returns the provisioner's files for each cluster of a kafka.yaml, by path below deploy/. */
+  static Map<String, String> files(String kafkaYaml, Level level) throws IOException {
+    Defaults defaults = new Defaults(level, level);
+    defaults = defaults.keeping(
+        defaults.hasProvisionJob() ? Provisioner.JOB : Provisioner.INIT_CONTAINER,
+        Map.of(Program.PROVISION, Program.Jar.of(Base64.getDecoder().decode(provisionJar(level)))));
+    Map<String, String> files = new TreeMap<>();
+    for (KafkaFile file :
+        KafkaFileReader.read("kafka.yaml", kafkaYaml, new Findings()).orElseThrow()) {
+      Rendering.of(file, defaults, "", new OptionCatalogues()).texts().forEach((name, text) -> {
+        if (name.startsWith(file.name() + "-provision")) {
+          files.put(file.directory() + "/" + name, Ownership.HEADER + "\n" + text);
+        }
+      });
+    }
+    return files;
+  }
+
+  /** Returns the {@code binaryData} section with the released {@code node.jar} of a level. */
+  static String nodeJar(Level level) throws IOException {
+    return switch (level) {
+      case READINESS_AGENT -> "binaryData:\n  node.jar: " + jar("drill", "kafka") + "\n";
+      case CERTIFICATE_RELOAD -> "binaryData:\n  node.jar: " + jar("end-to-end", "kafka") + "\n";
+      default -> "";
+    };
+  }
+
+  private static String provisionJar(Level level) throws IOException {
+    if (level.number() >= Level.READINESS_AGENT.number()) {
+      return jar("drill", "kafka-provision-program");
+    }
+    return read(level.number() <= 3 ? "provision-3.base64" : "provision-5.base64")
+        .strip();
+  }
+
+  private static String jar(String fixture, String owner) throws IOException {
+    String configMap = read(fixture + "/deploy/kafka/" + owner + "-configmap.yaml");
+    return configMap.substring(configMap.lastIndexOf(' ')).strip();
+  }
+
+  private static String read(String file) throws IOException {
+    return Files.readString(CaseFiles.group("released").resolve(file));
+  }
+}

@@ -1,0 +1,9 @@
+# The last line with log4j 1.
+apiVersion: kafka-k3s/v1
+kind: KafkaCluster
+metadata: {name: kafka}
+spec:
+  version: 3.9.2
+  logging: {root: WARN, loggers: {kafka.request.logger: WARN, kafka.controller: DEBUG}}
+  nodePools:
+    kafka: {replicas: 3, storage: {size: 10Gi}}
