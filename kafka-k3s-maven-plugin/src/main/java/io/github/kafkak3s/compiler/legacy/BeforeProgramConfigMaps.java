@@ -19,6 +19,13 @@ record BeforeProgramConfigMaps(Cluster cluster) implements Downgrade {
         && object.getMetadata().getName().equals(ProgramRenderer.name(cluster, Program.NODE));
   }
 
+  /**
+   * Removes the ConfigMap of {@code node.jar} from the objects that an admission policy protects.
+   */
+  static String withoutNodeProgram(String policy, Cluster cluster) {
+    return policy.replace(", 'configmaps/" + ProgramRenderer.name(cluster, Program.NODE) + "'", "");
+  }
+
   @Override
   public void statefulSet(StatefulSet set, Pool pool) {
     List<Volume> volumes = Downgrade.pod(set).getVolumes();
@@ -35,8 +42,7 @@ record BeforeProgramConfigMaps(Cluster cluster) implements Downgrade {
   @Override
   public void other(HasMetadata object) {
     if (object.getKind().equals(AdmissionPolicyRenderer.POLICY)) {
-      String program = ", 'configmaps/" + ProgramRenderer.name(cluster, Program.NODE) + "'";
-      Downgrade.setSpec(object, AdmissionPolicyRenderer.spec(cluster).replace(program, ""));
+      Downgrade.setSpec(object, withoutNodeProgram(AdmissionPolicyRenderer.spec(cluster), cluster));
     }
   }
 }

@@ -20,7 +20,8 @@ record FirstAdmissionPolicy(Cluster cluster) implements Downgrade {
     boolean isPolicy = object.getKind().equals(AdmissionPolicyRenderer.POLICY);
     if (isPolicy) {
       String template = Downgrade.resource("first-admission-policy.yaml");
-      Downgrade.setSpec(object, AdmissionPolicyRenderer.fill(template, cluster));
+      String spec = AdmissionPolicyRenderer.fill(template, cluster);
+      Downgrade.setSpec(object, BeforeProgramConfigMaps.withoutNodeProgram(spec, cluster));
     }
     if (isPolicy || object.getKind().equals(AdmissionPolicyRenderer.BINDING)) {
       object.getMetadata().setFinalizers(List.of());
