@@ -18,8 +18,8 @@ import java.time.Duration;
  */
 public final class FuzzRun {
   private static final Duration DEFAULT_TIMEOUT = Duration.ofSeconds(5);
-  private static final Duration BETWEEN_LOOKS = Duration.ofMillis(200);
-  private static final int BETWEEN_LINES = 10_000;
+  private static final Duration POLL_INTERVAL = Duration.ofMillis(200);
+  private static final int PROGRESS_INTERVAL = 10_000;
 
   private final ThreadMXBean threads = ManagementFactory.getThreadMXBean();
   private final ClassLoadingMXBean classes = ManagementFactory.getClassLoadingMXBean();
@@ -28,10 +28,10 @@ public final class FuzzRun {
   private final String name;
   private final Duration timeout;
   private final Step trial;
-  private final FilesOfInput files;
+  private final InputWriter files;
   private long inputs;
-  private long tried;
-  private volatile byte[] now = new byte[0];
+  private long cpuNanos;
+  private volatile byte[] currentInput = new byte[0];
 
   /** The code under test. */
   @FunctionalInterface
@@ -42,7 +42,7 @@ public final class FuzzRun {
 
   /** Converts a fuzz input to human-readable files. */
   @FunctionalInterface
-  public interface FilesOfInput {
+  public interface InputWriter {
     /** Writes the files generated from the input to a directory. */
     void write(byte[] input, Path directory) throws IOException;
   }
@@ -53,12 +53,12 @@ public final class FuzzRun {
    * @param name the name of the fuzz target; failing inputs are saved in <<<<<<< HEAD
    *     {@code target/fuzz/<name>-failed} ======= {@code target/fuzz/<name>-failed} >>>>>>> english
    */
-  public FuzzRun(String name, Step trial, FilesOfInput files) {
+  public FuzzRun(String name, Step trial, InputWriter files) {
     this(name, DEFAULT_TIMEOUT, trial, files);
   }
 
   /** Starts a watchdog for the calling thread, with a custom CPU time limit per input. */
-  public FuzzRun(String name, Duration timeout, Step trial, FilesOfInput files) {
+  public FuzzRun(String name, Duration timeout, Step trial, InputWriter files) {
     this.name = name;
     this.timeout = timeout;
     this.trial = trial;
@@ -69,18 +69,18 @@ public final class FuzzRun {
   }
 
   /** Runs one input. If it throws, saves the input and rethrows. */
-  public void of(byte[] input) throws IOException {
-    now = input;
+  public void runInput(byte[] input) throws IOException {
+    currentInput = input;
     long before = threads.getCurrentThreadCpuTime();
     try {
       trial.accept(input);
     } catch (Throwable e) {
-      keep(input);
+      saveFailingInput(input);
       throw e;
     }
-    tried += threads.getCurrentThreadCpuTime() - before;
+    cpuNanos += threads.getCurrentThreadCpuTime() - before;
     inputs++;
-    if (inputs % BETWEEN_LINES == 0) {
+    if (inputs % PROGRESS_INTERVAL == 0) {
       progress();
     }
   }
@@ -95,12 +95,12 @@ public final class FuzzRun {
     System.err.println(name + ": " + inputs + " inputs in " + seconds + " s, "
         + inputs / seconds + " a second, "
         + Duration.ofNanos(threads.getThreadCpuTime(worker.getId())).toSeconds()
-        + " s of CPU time, " + Duration.ofNanos(tried).toSeconds()
+        + " s of CPU time, " + Duration.ofNanos(cpuNanos).toSeconds()
         + " s of it in the code under test; maximum heap "
         + (Runtime.getRuntime().maxMemory() >> 20) + " MiB");
   }
 
-  private void keep(byte[] input) throws IOException {
+  private void saveFailingInput(byte[] input) throws IOException {
     Path directory = Path.of("target", "fuzz", name + "-failed");
     Files.createDirectories(directory);
     Files.write(directory.resolve("input"), input);
@@ -110,14 +110,14 @@ public final class FuzzRun {
 
   private void watch() {
     try {
-      byte[] seen = now;
+      byte[] seen = currentInput;
       long loaded = 0;
       long start = 0;
       while (worker.isAlive()) {
-        Thread.sleep(BETWEEN_LOOKS.toMillis());
+        Thread.sleep(POLL_INTERVAL.toMillis());
         long spent = threads.getThreadCpuTime(worker.getId());
-        if (seen != now || loaded != classes.getTotalLoadedClassCount()) {
-          seen = now;
+        if (seen != currentInput || loaded != classes.getTotalLoadedClassCount()) {
+          seen = currentInput;
           loaded = classes.getTotalLoadedClassCount();
           start = spent;
         } else if (spent - start > timeout.toNanos()) {
@@ -125,7 +125,7 @@ public final class FuzzRun {
           for (StackTraceElement frame : worker.getStackTrace()) {
             System.err.println("  at " + frame);
           }
-          keep(seen);
+          saveFailingInput(seen);
           Runtime.getRuntime().halt(1);
         }
       }

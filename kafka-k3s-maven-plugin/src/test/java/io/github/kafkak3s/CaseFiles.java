@@ -32,7 +32,7 @@ public final class CaseFiles {
   }
 
   /** Returns a directory under {@code target} that is private to this forked test JVM. */
-  public static Path own(String name) {
+  public static Path forkDirectory(String name) {
     return Path.of("target", name + System.getProperty("kafka-k3s.fork", "")).toAbsolutePath();
   }
 

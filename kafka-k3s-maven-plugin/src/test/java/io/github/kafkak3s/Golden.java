@@ -15,7 +15,7 @@ import java.util.stream.Collectors;
 
 /** Compares test output with golden files. */
 public final class Golden {
-  private static final int SHOWN = 80;
+  private static final int MAX_DIFF_LINES = 80;
 
   private Golden() {}
 
@@ -29,7 +29,8 @@ public final class Golden {
       Files.writeString(file, text);
     }
     String expected = Files.exists(file) ? Files.readString(file).replace("\r\n", "\n") : "";
-    show(difference(CaseFiles.repository().relativize(file.toAbsolutePath()), expected, text));
+    failIfDifferent(
+        difference(CaseFiles.repository().relativize(file.toAbsolutePath()), expected, text));
   }
 
   /**
@@ -46,7 +47,7 @@ public final class Golden {
         difference.append(difference(Path.of(name), text, texts.getOrDefault(name, ""))));
     texts.forEach((name, text) ->
         difference.append(expected.containsKey(name) ? "" : difference(Path.of(name), "", text)));
-    show(difference.toString());
+    failIfDifferent(difference.toString());
   }
 
   /** Compacts JSON by putting each innermost object on a single line. */
@@ -56,12 +57,14 @@ public final class Golden {
         .replaceAll(object -> Matcher.quoteReplacement(object.group().replaceAll("\n *", " ")));
   }
 
-  private static void show(String difference) {
+  private static void failIfDifferent(String difference) {
     if (!difference.isEmpty()) {
       List<String> lines = difference.lines().toList();
-      String rest = lines.size() > SHOWN ? "\n… " + (lines.size() - SHOWN) + " lines more" : "";
+      String rest = lines.size() > MAX_DIFF_LINES
+          ? "\n… " + (lines.size() - MAX_DIFF_LINES) + " lines more"
+          : "";
       fail("- expected, + found; -Dkafka-k3s.update=true updates the expected files\n"
-          + String.join("\n", lines.subList(0, Math.min(SHOWN, lines.size())))
+          + String.join("\n", lines.subList(0, Math.min(MAX_DIFF_LINES, lines.size())))
           + rest);
     }
   }

@@ -26,7 +26,7 @@ public final class LineEdits {
   public static final String MARKER = "# expect:";
 
   /** Longer runs of removed lines are abbreviated to their first line and a count. */
-  private static final int SHOWN = 4;
+  private static final int MAX_LISTED_REMOVALS = 4;
 
   /**
    * Matches the key of a line, such as {@code replicas:}, {@code - port:}, {@code num.partitions=}
@@ -44,7 +44,7 @@ public final class LineEdits {
   private final List<String> edits = new ArrayList<>();
 
   /** The index in the old text just after the last line that an edit referred to. */
-  private int told;
+  private int nextOldLine;
 
   private LineEdits(List<String> old, List<String> now) {
     this.old = old;
@@ -79,7 +79,7 @@ public final class LineEdits {
         at += Integer.parseInt(edit.substring(MORE.length()));
       } else {
         boolean isSet = edit.startsWith("=");
-        String wanted = isSet ? key(line) + REST : bare(line);
+        String wanted = isSet ? key(line) + REST : withoutExpectation(line);
         int from = at;
         while (at < old.size() && !isLike(old.get(at), wanted)) {
           at++;
@@ -102,7 +102,7 @@ public final class LineEdits {
   }
 
   /** Removes the test expectation from a line. */
-  public static String bare(String line) {
+  public static String withoutExpectation(String line) {
     int at = line.indexOf(MARKER);
     return at < 0 ? line : line.substring(0, at).stripTrailing();
   }
@@ -131,40 +131,40 @@ public final class LineEdits {
       } else {
         int from = i;
         int first = j;
-        while (goes(i, j)) {
+        while (isRemoved(i, j)) {
           i++;
         }
-        while (j < now.size() && !isSame(i, j) && !goes(i, j)) {
+        while (j < now.size() && !isSame(i, j) && !isRemoved(i, j)) {
           j++;
         }
-        tell(from, i, now.subList(first, j));
+        emit(from, i, now.subList(first, j));
       }
     }
     return edits;
   }
 
-  private boolean goes(int i, int j) {
+  private boolean isRemoved(int i, int j) {
     return i < old.size()
         && !isSame(i, j)
         && (j == now.size() || common[i + 1][j] >= common[i][j + 1]);
   }
 
-  private void tell(int from, int to, List<String> come) {
+  private void emit(int from, int to, List<String> come) {
     int set = 0;
     while (from + set < to && set < come.size() && isSet(from + set, come.get(set))) {
       edits.add("=" + come.get(set));
-      told = from + ++set;
+      nextOldLine = from + ++set;
     }
-    boolean isLong = to - from - set > SHOWN;
+    boolean isLong = to - from - set > MAX_LISTED_REMOVALS;
     for (int i = from + set; i < (isLong ? from + set + 1 : to); i++) {
-      tell('-', i);
+      emit('-', i);
     }
     if (isLong) {
       edits.add(MORE + (to - from - set - 1));
-      told = to;
+      nextOldLine = to;
     }
-    if (told < to || from == to && told < from) {
-      tell(' ', to - 1);
+    if (nextOldLine < to || from == to && nextOldLine < from) {
+      emit(' ', to - 1);
     }
     come.subList(set, come.size()).forEach(line -> edits.add("+" + line));
   }
@@ -173,7 +173,7 @@ public final class LineEdits {
   private boolean isSet(int at, String line) {
     String key = key(line);
     return !key.isEmpty()
-        && IntStream.range(told, old.size())
+        && IntStream.range(nextOldLine, old.size())
                 .filter(i -> old.get(i).startsWith(key))
                 .findFirst()
                 .orElse(-1)
@@ -189,16 +189,16 @@ public final class LineEdits {
    * Emits an edit for a line, preceded by as many anchor lines as are needed to locate it
    * unambiguously.
    */
-  private void tell(char how, int line) {
+  private void emit(char how, int line) {
     int same = old.subList(0, line).lastIndexOf(old.get(line));
-    if (same >= told) {
+    if (same >= nextOldLine) {
       int before = line - 1;
-      while (before > same && old.subList(told, before).contains(old.get(before))) {
+      while (before > same && old.subList(nextOldLine, before).contains(old.get(before))) {
         before--;
       }
-      tell(' ', before);
+      emit(' ', before);
     }
     edits.add(how + old.get(line));
-    told = line + 1;
+    nextOldLine = line + 1;
   }
 }

@@ -15,7 +15,7 @@ import org.junit.jupiter.api.Test;
 
 class LinePatchTest {
   @Test
-  void tellsWhereALineIsByThoseBeforeIt() {
+  void addsAnchorLinesToLocateEdits() {
     assertEquals(List.of(), LineEdits.of("a\nb\n", "a\nb\n"));
     assertEquals(List.of("-b", "+x"), LineEdits.of("a\nb\n", "a\nx\n"));
     assertEquals(
@@ -29,7 +29,7 @@ class LinePatchTest {
   }
 
   @Test
-  void aNewFileIsToldByTheOneThatItIsMostLike() {
+  void basesNewFileOnMostSimilarFile() {
     assertEquals(
         """
         == a/new-set.yaml like a/set.yaml
@@ -47,7 +47,7 @@ class LinePatchTest {
   }
 
   @Property
-  void makesOneOfTheOther(
+  void applyingPatchReproducesTarget(
       @ForAll @Size(max = 12) List<@CharRange(from = 'a', to = 'd') Character> old,
       @ForAll @Size(max = 12) List<@CharRange(from = 'a', to = 'd') Character> now) {
     Map<String, String> before = Map.of("a", text(old), "b", "a\nb\n", "c", "");

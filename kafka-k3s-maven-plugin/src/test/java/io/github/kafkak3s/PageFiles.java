@@ -18,15 +18,15 @@ public final class PageFiles {
       Pattern.compile("^public class (\\w+)", Pattern.MULTILINE);
 
   /** The pages about ecosystem tools. The first page has the kafka.yaml that they all share. */
-  private static final List<String> COMPANIONS =
+  private static final List<String> ECOSYSTEM_PAGES =
       List.of("companions", "kafka-streams", "kafka-connect", "schema-registry", "web-ui");
 
   private PageFiles() {}
 
   /** Returns the example files from all ecosystem tool pages. */
-  public static Map<String, String> ofCompanions() throws IOException {
+  public static Map<String, String> ofEcosystemTools() throws IOException {
     Map<String, String> files = new TreeMap<>();
-    for (String page : COMPANIONS) {
+    for (String page : ECOSYSTEM_PAGES) {
       files.putAll(of(CaseFiles.repository().resolve("docs/" + page + ".md")));
     }
     return files;

@@ -23,7 +23,7 @@ class SourcesTest {
   private static final String LOG4J_PATTERN = "\"[%d] %p %m (%c)%n\"";
 
   @Test
-  void numbersAreNeverWrittenInTheDigitsOfTheLocale() throws IOException {
+  void sourcesUseNoLocaleDependentNumberFormats() throws IOException {
     List<String> found = new ArrayList<>();
     for (Path source : sources()) {
       Matcher conversion =

@@ -9,8 +9,8 @@ import java.util.List;
  * characters.
  */
 public final class TextMutator {
-  private static final int MOST_EDITS = 8;
-  private static final int MOST_LINES = 2_000;
+  private static final int MAX_EDITS = 8;
+  private static final int MAX_LINES = 2_000;
 
   private final List<List<String>> donors;
   private final List<String> words;
@@ -32,7 +32,7 @@ public final class TextMutator {
   /** Returns the text with one or more mutations. */
   public String mutated(String text, Choices choices) {
     List<String> lines = new ArrayList<>(text.lines().toList());
-    int edits = 1 + choices.below(MOST_EDITS);
+    int edits = 1 + choices.below(MAX_EDITS);
     for (int i = 0; i < edits && !lines.isEmpty(); i++) {
       edit(lines, choices);
     }
@@ -76,7 +76,7 @@ public final class TextMutator {
 
   /** Inserts a block, re-indented to match the line at that position. */
   private static void insert(List<String> lines, int at, List<String> block) {
-    if (block.isEmpty() || lines.size() + block.size() > MOST_LINES) {
+    if (block.isEmpty() || lines.size() + block.size() > MAX_LINES) {
       return;
     }
     int from = indentation(block.get(0));

@@ -90,7 +90,7 @@ final class Tree {
   }
 
   /** Replaces this node's value with another node's value, keeping the key. */
-  void become(Tree other) {
+  void replaceWith(Tree other) {
     kind = other.kind;
     anchor = other.anchor;
     text = other.text;

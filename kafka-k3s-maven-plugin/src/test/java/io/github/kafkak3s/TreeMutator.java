@@ -14,8 +14,8 @@ import java.util.TreeMap;
  * embedded in manifests are mutated line by line.
  */
 public final class TreeMutator {
-  private static final int MOST_EDITS = 6;
-  private static final int MOST_VALUES = 3_000;
+  private static final int MAX_EDITS = 6;
+  private static final int MAX_VALUES = 3_000;
   private static final int LARGEST_PART = 60;
   private static final List<Integer> TIMES = List.of(2, 20, 300);
 
@@ -97,11 +97,11 @@ public final class TreeMutator {
 
   /** Applies one or more mutations to the documents. */
   void mutate(Tree documents, Choices choices) {
-    int edits = 1 + choices.below(MOST_EDITS);
+    int edits = 1 + choices.below(MAX_EDITS);
     for (int i = 0; i < edits; i++) {
       List<Spot> spots = new ArrayList<>();
       collect(documents, spots);
-      if (!spots.isEmpty() && spots.size() < MOST_VALUES) {
+      if (!spots.isEmpty() && spots.size() < MAX_VALUES) {
         edit(spots, spots.get(choices.below(spots.size())), choices);
       }
     }
@@ -118,10 +118,10 @@ public final class TreeMutator {
     Tree value = spot.value();
     List<Tree> siblings = spot.parent.children;
     switch (choices.below(20)) {
-      case 0, 1 -> value.become(Tree.word(choices.of(words)));
+      case 0, 1 -> value.replaceWith(Tree.word(choices.of(words)));
       case 2, 3 -> {
         List<Tree> same = byKey.getOrDefault(value.key, List.of());
-        value.become(
+        value.replaceWith(
             same.isEmpty() ? Tree.word(choices.of(words)) : choices.of(same).copy());
       }
       case 4, 5, 6 -> {
@@ -129,7 +129,7 @@ public final class TreeMutator {
         if (value.isCollection() && !there.isEmpty()) {
           value.children.add(choices.of(there).copy());
         } else {
-          value.become(Tree.text(choices.of(spots).value().text));
+          value.replaceWith(Tree.text(choices.of(spots).value().text));
         }
       }
       case 7, 8 -> siblings.remove(spot.index);
@@ -139,14 +139,14 @@ public final class TreeMutator {
         copy.key = choices.of(List.of("", "name", "value", "a"));
         Tree around = new Tree(copy.key.isEmpty() ? Kind.LIST : Kind.MAP);
         around.children.add(copy);
-        value.become(around);
+        value.replaceWith(around);
       }
       case 11 -> {
         if (!value.children.isEmpty()) {
-          value.become(choices.of(value.children));
+          value.replaceWith(choices.of(value.children));
         }
       }
-      case 12, 13 -> value.become(choices.of(spots).value().copy());
+      case 12, 13 -> value.replaceWith(choices.of(spots).value().copy());
       case 14 -> {
         boolean isOdd = choices.below(2) == 0;
         value.key = isOdd ? oddKey(choices) : choices.of(List.copyOf(byKey.keySet()));
@@ -160,7 +160,7 @@ public final class TreeMutator {
           merged.key = "<<";
           other.children.add(merged);
         } else if (other != value) {
-          other.become(Tree.word("*n"));
+          other.replaceWith(Tree.word("*n"));
         }
       }
       case 16, 17 -> {
@@ -169,7 +169,7 @@ public final class TreeMutator {
         } else if (!value.isCollection()) {
           int from = choices.below(value.text.length() + 1);
           int to = Math.min(value.text.length(), from + choices.below(4));
-          value.become(Tree.text(
+          value.replaceWith(Tree.text(
               value.text.substring(0, from) + choices.of(CHARACTERS) + value.text.substring(to)));
         }
       }
@@ -194,7 +194,7 @@ public final class TreeMutator {
     int size = value.size();
     switch (choices.below(3)) {
       case 0 -> {
-        for (int i = 0; i < times && i * size < MOST_VALUES; i++) {
+        for (int i = 0; i < times && i * size < MAX_VALUES; i++) {
           Tree copy = value.copy();
           copy.key += copy.key.isEmpty() ? "" : Integer.toString(i);
           spot.parent.children.add(copy);
@@ -204,9 +204,9 @@ public final class TreeMutator {
         for (int i = 0; i < times; i++) {
           Tree around = new Tree(Kind.LIST);
           Tree inner = new Tree(Kind.LIST);
-          inner.become(value);
+          inner.replaceWith(value);
           around.children.add(inner);
-          value.become(around);
+          value.replaceWith(around);
         }
       }
       default -> value.text = value.text.repeat(value.text.length() > 1_000 ? 1 : times);

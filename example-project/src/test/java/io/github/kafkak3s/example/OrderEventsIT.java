@@ -41,7 +41,7 @@ class OrderEventsIT {
   }
 
   @Test
-  void letsNobodyElsePublish() throws Exception {
+  void rejectsPublishByUnauthorizedUser() throws Exception {
     try (OrderEvents events = publisher("billing")) {
       OrderCreated order = new OrderCreated("o-1", "c-7", 1999, Instant.now());
       CompletionException refused = assertThrows(

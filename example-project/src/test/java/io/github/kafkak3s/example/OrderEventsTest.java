@@ -22,7 +22,7 @@ class OrderEventsTest {
       new OrderCreated("o-1", "c-7", 1999, Instant.parse("2026-11-24T09:00:00Z"));
 
   @Test
-  void sendsTheOrderUnderItsId() {
+  void usesOrderIdAsRecordKey() {
     CompletableFuture<?> acknowledged = events.publish(order).toCompletableFuture();
 
     assertEquals(
@@ -38,7 +38,7 @@ class OrderEventsTest {
   }
 
   @Test
-  void reportsWhatTheClusterRefuses() {
+  void completesExceptionallyWhenSendFails() {
     CompletableFuture<?> acknowledged = events.publish(order).toCompletableFuture();
 
     kafka.errorNext(new NotEnoughReplicasException("two of three are down"));
@@ -47,7 +47,7 @@ class OrderEventsTest {
   }
 
   @Test
-  void refusesIdsThatWouldBreakTheJson() {
+  void rejectsIdsThatWouldBreakTheJson() {
     assertThrows(
         IllegalArgumentException.class, () -> new OrderCreated("o\"1", "c-7", 1, Instant.EPOCH));
   }

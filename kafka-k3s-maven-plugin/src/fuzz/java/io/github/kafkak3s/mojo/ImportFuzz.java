@@ -15,9 +15,9 @@ class ImportFuzz {
 
   @BeforeAll
   static void begin() throws IOException {
-    AnyImport imports = new AnyImport(Files.createTempDirectory("kafka-k3s-fuzz"));
+    ImportFuzzTarget imports = new ImportFuzzTarget(Files.createTempDirectory("kafka-k3s-fuzz"));
     // An input can have several clusters, and each cluster is compiled once per imported value.
-    run = new FuzzRun("imports", Duration.ofSeconds(30), imports::follow, imports::write);
+    run = new FuzzRun("imports", Duration.ofSeconds(30), imports::importManifests, imports::write);
   }
 
   @AfterAll
@@ -28,6 +28,6 @@ class ImportFuzz {
   @MethodSource("io.github.kafkak3s.Seeds#bytes")
   @FuzzTest
   void manifests(byte[] bytes) throws IOException {
-    run.of(bytes);
+    run.runInput(bytes);
   }
 }

@@ -13,7 +13,7 @@ class KafkaFileFuzz {
 
   @BeforeAll
   static void begin() throws IOException {
-    AnyLint lint = new AnyLint();
+    LintFuzzTarget lint = new LintFuzzTarget();
     run = new FuzzRun("kafka-yaml", lint::kafkaFile, lint::writeKafkaFile);
   }
 
@@ -25,6 +25,6 @@ class KafkaFileFuzz {
   @MethodSource("io.github.kafkak3s.Seeds#bytes")
   @FuzzTest
   void kafkaFile(byte[] bytes) throws IOException {
-    run.of(bytes);
+    run.runInput(bytes);
   }
 }

@@ -13,7 +13,7 @@ class ManifestsFuzz {
 
   @BeforeAll
   static void begin() throws IOException {
-    AnyLint lint = new AnyLint();
+    LintFuzzTarget lint = new LintFuzzTarget();
     run = new FuzzRun("manifests", lint::manifests, lint::write);
   }
 
@@ -25,6 +25,6 @@ class ManifestsFuzz {
   @MethodSource("io.github.kafkak3s.Seeds#bytes")
   @FuzzTest
   void manifests(byte[] bytes) throws IOException {
-    run.of(bytes);
+    run.runInput(bytes);
   }
 }

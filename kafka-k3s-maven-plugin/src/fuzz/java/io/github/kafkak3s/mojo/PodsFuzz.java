@@ -14,7 +14,7 @@ class PodsFuzz {
 
   @BeforeAll
   static void begin() throws IOException {
-    AnyPods pods = new AnyPods(Files.createTempDirectory("kafka-k3s-fuzz"));
+    PodsFuzzTarget pods = new PodsFuzzTarget(Files.createTempDirectory("kafka-k3s-fuzz"));
     run = new FuzzRun("pods", pods::prepare, pods::write);
   }
 
@@ -26,6 +26,6 @@ class PodsFuzz {
   @MethodSource("io.github.kafkak3s.Seeds#bytes")
   @FuzzTest
   void pods(byte[] bytes) throws IOException {
-    run.of(bytes);
+    run.runInput(bytes);
   }
 }

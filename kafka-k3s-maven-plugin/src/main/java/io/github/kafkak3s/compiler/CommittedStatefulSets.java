@@ -58,10 +58,10 @@ record CommittedStatefulSets(
    */
   static CommittedStatefulSets of(
       KafkaFile file, CommittedBundles committed, Set<String> directories) {
-    CommittedStatefulSets sets = in(file.directory(), file, committed);
+    CommittedStatefulSets sets = readDirectory(file.directory(), file, committed);
     if (sets.texts().isEmpty()) {
       for (String former : committed.former(directories)) {
-        CommittedStatefulSets before = in(former, file, committed);
+        CommittedStatefulSets before = readDirectory(former, file, committed);
         before
             .texts()
             .values()
@@ -74,7 +74,7 @@ record CommittedStatefulSets(
     return sets;
   }
 
-  private static CommittedStatefulSets in(
+  private static CommittedStatefulSets readDirectory(
       String directory, KafkaFile file, CommittedBundles committed) {
     Map<String, String> texts = new TreeMap<>();
     List<String> configMaps = new ArrayList<>();
@@ -82,7 +82,7 @@ record CommittedStatefulSets(
     String provisioner = committed
         .file(directory, cluster + PROVISION_DEPLOYMENT)
         .or(() -> committed.file(directory, cluster + PROVISION_JOB))
-        .map(CommittedStatefulSets::body)
+        .map(CommittedStatefulSets::withoutHeader)
         .orElse("");
     committed.file(directory, cluster + "-provision" + CONFIG_MAP).ifPresent(configMaps::add);
     committed
@@ -91,12 +91,12 @@ record CommittedStatefulSets(
     for (String pool : file.spec().value(KafkaSpec.NODE_POOLS).keySet()) {
       String object = Pool.objectName(cluster, pool);
       String name = object + STATEFUL_SET;
-      committed.file(directory, name).ifPresent(text -> texts.put(name, body(text)));
+      committed.file(directory, name).ifPresent(text -> texts.put(name, withoutHeader(text)));
       committed.file(directory, object + CONFIG_MAP).ifPresent(configMaps::add);
     }
     FormedQuorum quorum = CommittedQuorum.read(configMaps, texts.values(), committed.isRenewed());
     String namespace = file.metadata().effectiveNamespace();
-    boolean isOther = quorum.hasGrown()
+    boolean isOther = quorum.isScaledUp()
         && texts.values().stream().noneMatch(text -> namespaceOf(text).equals(namespace));
     // Moving to another namespace creates a new cluster with a new quorum.
     return new CommittedStatefulSets(
@@ -112,7 +112,7 @@ record CommittedStatefulSets(
   }
 
   /** Strips the generated-file header. */
-  private static String body(String text) {
+  private static String withoutHeader(String text) {
     return text.substring(Math.min(HEADER.length(), text.length()));
   }
 
@@ -140,7 +140,7 @@ record CommittedStatefulSets(
   }
 
   /** Returns whether the compiled files add or change a StatefulSet. */
-  boolean areChanged(Map<String, String> compiled) {
+  boolean areChangedBy(Map<String, String> compiled) {
     return compiled.entrySet().stream()
         .filter(file -> file.getKey().endsWith(STATEFUL_SET))
         .anyMatch(file -> !file.getValue().equals(texts.get(file.getKey())));
@@ -149,7 +149,7 @@ record CommittedStatefulSets(
   /**
    * Returns whether the compiled files would restart every pod; false if this cannot be determined.
    */
-  boolean allRestart(Map<String, String> compiled) {
+  boolean allPodsRestartWith(Map<String, String> compiled) {
     for (Map.Entry<String, String> set : texts.entrySet()) {
       String now = compiled.get(set.getKey());
       Object was = template(set.getValue());

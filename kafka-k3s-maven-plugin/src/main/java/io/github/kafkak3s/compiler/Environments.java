@@ -90,7 +90,8 @@ final class Environments {
    */
   Compilation join(String text, Findings findings) {
     rejectSharedDigests(findings);
-    environmentsByFinding.forEach((finding, some) -> findings.add(in(some, finding)));
+    environmentsByFinding.forEach(
+        (finding, some) -> findings.add(withEnvironmentNames(some, finding)));
     notes.addAll(namespaces.notes());
     return new Compilation(
         text,
@@ -100,7 +101,7 @@ final class Environments {
         String.join("\n", images) + "\n",
         copies,
         notes,
-        overlaps.lines());
+        overlaps.messages());
   }
 
   /**
@@ -135,7 +136,7 @@ final class Environments {
    * Adds the environment names to a finding in the shared base if it affects only some
    * environments.
    */
-  private Finding in(List<String> some, Finding finding) {
+  private Finding withEnvironmentNames(List<String> some, Finding finding) {
     boolean isNamed =
         advice.isShared(finding) && some.size() < advice.environments().size();
     Finding named = isNamed

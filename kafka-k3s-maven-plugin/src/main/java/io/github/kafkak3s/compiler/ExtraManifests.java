@@ -213,7 +213,7 @@ final class ExtraManifests {
     Path shown = path.startsWith(base) ? base.relativize(path) : path;
     String name = shown.toString().replace(path.getFileSystem().getSeparator(), "/");
     Findings own = new Findings();
-    reject(path, name, own);
+    checkPath(path, name, own);
     Optional<String> text = YamlSource.read(path, name, YamlLimits.MANIFESTS, own);
     List<YamlNode> documents =
         text.map(t -> YamlReader.readAll(name, t, YamlLimits.MANIFESTS, own)).orElse(List.of());
@@ -236,7 +236,7 @@ final class ExtraManifests {
         : text.map(content -> new Manifest(name, content, documents));
   }
 
-  private void reject(Path path, String name, Findings findings) {
+  private void checkPath(Path path, String name, Findings findings) {
     String fileName = path.getFileName().toString();
     if (!fileName.endsWith(".yaml") && !fileName.endsWith(".yml")) {
       findings.add(

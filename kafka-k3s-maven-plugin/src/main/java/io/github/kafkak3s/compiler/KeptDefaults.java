@@ -65,7 +65,7 @@ final class KeptDefaults {
     Rendering now = kept;
     // One level at a time, because a patch may only apply to the output of older levels.
     while (defaults(now).level() != OlderDefaults.reachableFrom(level)
-        && committed.allRestart(now.texts())) {
+        && committed.allPodsRestartWith(now.texts())) {
       Optional<Rendering> next = with(defaults(now).next(), "newer defaults", now, committed);
       if (next.isEmpty()) {
         return now;
@@ -73,7 +73,7 @@ final class KeptDefaults {
       now = next.get();
     }
     Cluster cluster = now.cluster().orElseThrow();
-    if (cluster.isProvisioned()
+    if (cluster.needsProvisioner()
         && defaults(now).provisioner() != Defaults.Provisioner.CURRENT
         && !committed.hasSameProvisioner(now.texts())) {
       now = with(defaults(now).withCurrentProvisioner(), "the current provisioner", now, committed)
@@ -81,12 +81,12 @@ final class KeptDefaults {
     }
     if (cluster.hasAdmissionPolicy()
         && defaults(now).hasFirstPolicy()
-        && committed.areChanged(now.texts())) {
+        && committed.areChangedBy(now.texts())) {
       now = with(
               defaults(now).withFirstPolicy(false), "the current admission policy", now, committed)
           .orElse(now);
     }
-    if (defaults(now).level() != level && committed.allRestart(now.texts())) {
+    if (defaults(now).level() != level && committed.allPodsRestartWith(now.texts())) {
       now.notes()
           .add("every pod restarts with this change, so newer defaults are applied as well: "
               + level.changesUpTo(defaults(now).level()));

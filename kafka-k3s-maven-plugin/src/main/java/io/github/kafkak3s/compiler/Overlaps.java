@@ -56,7 +56,7 @@ final class Overlaps {
   }
 
   /** Returns a message for each group of conflicting environments, keyed by their directories. */
-  Map<List<String>, String> lines() {
+  Map<List<String>, String> messages() {
     Map<List<String>, List<String>> shared = new LinkedHashMap<>();
     claims.forEach((claim, directories) -> {
       if (directories.size() > 1) {
@@ -64,11 +64,11 @@ final class Overlaps {
       }
     });
     Map<List<String>, String> lines = new LinkedHashMap<>();
-    shared.forEach((directories, same) -> lines.put(directories, line(directories, same)));
+    shared.forEach((directories, same) -> lines.put(directories, message(directories, same)));
     return lines;
   }
 
-  private static String line(List<String> directories, List<String> same) {
+  private static String message(List<String> directories, List<String> same) {
     String names = EnvironmentAdvice.names(directories, directories.size());
     boolean isWhole = same.stream().anyMatch(claim -> claim.startsWith("StatefulSet "));
     return isWhole

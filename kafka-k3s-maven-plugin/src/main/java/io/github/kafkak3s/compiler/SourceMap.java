@@ -83,23 +83,23 @@ public record SourceMap(KafkaFile file) {
       case "StatefulSet" -> inPool(pool(value.name(), ""), value);
       case "ConfigMap" ->
         value.name().contains("-provision")
-            ? provisioned(value.text())
+            ? topicsOrUsersPlace(value.text())
             : inConfig(pool(value.name(), "-config"), about, value);
       case "Kustomization" ->
         value.pointer().startsWith("/images") ? image() : nearestWritten("spec", "extraManifests");
       case "Deployment" ->
         value.name().endsWith("-provision")
-            ? provisioned()
+            ? topicsOrUsersPlace()
             : nearestWritten(
                 "spec", "metrics", value.pointer().endsWith("/image") ? "exporter" : "");
       case "PodMonitor", "PrometheusRule" -> nearestWritten("spec", "metrics");
       case "PodDisruptionBudget" -> nearestWritten("spec", "podDisruptionBudget");
       case "NetworkPolicy" ->
-        nearestWritten("spec", isOfExporter(value) ? "metrics" : "networkPolicy");
+        nearestWritten("spec", belongsToExporter(value) ? "metrics" : "networkPolicy");
       case "Certificate" -> nearestWritten("spec", "tls");
       case "Service" -> nearestWritten("spec", "listeners");
       case "Namespace" -> nearestWritten("spec", "namespace");
-      case "Job" -> provisioned();
+      case "Job" -> topicsOrUsersPlace();
       default -> nearestWritten("spec");
     };
   }
@@ -110,16 +110,16 @@ public record SourceMap(KafkaFile file) {
       Located<PoolSpec> pool = file.spec().value(KafkaSpec.NODE_POOLS).get(pool(value.name(), ""));
       return pool == null ? Map.of() : pool.value().podFields();
     }
-    return isOfExporter(value)
+    return belongsToExporter(value)
         ? file.spec().given(KafkaSpec.METRICS).map(Fields::podFields).orElse(Map.of())
         : PodSpecFields.ofProvision(file.spec());
   }
 
-  private boolean isOfExporter(Value value) {
+  private boolean belongsToExporter(Value value) {
     return value.name().equals(file.name() + "-exporter");
   }
 
-  private Place provisioned() {
+  private Place topicsOrUsersPlace() {
     return nearestWritten(
         "spec", file.spec().value(KafkaSpec.TOPICS).isEmpty() ? "users" : "topics");
   }
@@ -128,11 +128,11 @@ public record SourceMap(KafkaFile file) {
    * Returns the location of the topic or user in a provisioner line such as {@code topic orders
    * partitions=12}.
    */
-  private Place provisioned(String line) {
+  private Place topicsOrUsersPlace(String line) {
     String[] words = line.split("[ =]", 3);
     return words.length > 1 && words[0].matches("topic|user|allow|deny")
         ? nearestWritten("spec", words[0].equals("topic") ? "topics" : "users", words[1])
-        : provisioned();
+        : topicsOrUsersPlace();
   }
 
   private Place image() {
@@ -148,7 +148,8 @@ public record SourceMap(KafkaFile file) {
     for (PatchSpec patch : Located.values(file.spec().value(KafkaSpec.PATCHES))) {
       boolean isHere =
           patch.value(PatchSpec.TARGET).value(PatchSpec.Target.KIND).equals(value.kind())
-              && isNamed(value.name(), patch.value(PatchSpec.TARGET).value(PatchSpec.Target.NAME));
+              && matchesPatchTarget(
+                  value.name(), patch.value(PatchSpec.TARGET).value(PatchSpec.Target.NAME));
       for (Located<PatchOperation> operation :
           isHere ? patch.value(PatchSpec.PATCH) : List.<Located<PatchOperation>>of()) {
         String path = operation.value().path();
@@ -163,7 +164,7 @@ public record SourceMap(KafkaFile file) {
   /**
    * Returns whether a patch targets the named object, ignoring a hash suffix in the object's name.
    */
-  private static boolean isNamed(String name, String patched) {
+  private static boolean matchesPatchTarget(String name, String patched) {
     return name.equals(patched)
         || name.startsWith(patched + "-")
             && name.substring(patched.length()).matches("-[0-9a-f]{10}");

@@ -36,9 +36,9 @@ final class BrokerAddresses {
    * <p>Produce cannot be capped: from version 12 it adds partitions to transactions, and clients
    * rely on this based on the {@code transaction.version} feature (KIP-890).
    */
-  private static final short LAST_FETCH = 15;
+  private static final short MAX_FETCH_VERSION = 15;
 
-  private static final Set<Short> CHANGED = Set.of(
+  private static final Set<Short> REWRITTEN_APIS = Set.of(
       ApiKeys.API_VERSIONS.id,
       ApiKeys.METADATA.id,
       ApiKeys.FIND_COORDINATOR.id,
@@ -55,12 +55,12 @@ final class BrokerAddresses {
   }
 
   /** Returns whether responses for an API key must be rewritten. */
-  static boolean areIn(short apiKey) {
-    return CHANGED.contains(apiKey);
+  static boolean needsRewrite(short apiKey) {
+    return REWRITTEN_APIS.contains(apiKey);
   }
 
   /** Returns a copy of the response with broker addresses replaced by local addresses. */
-  byte[] replaceIn(byte[] response, short apiKey, short requested) {
+  byte[] rewrite(byte[] response, short apiKey, short requested) {
     ApiKeys key = ApiKeys.forId(apiKey);
     short version = requested;
     if (key == ApiKeys.API_VERSIONS
@@ -72,7 +72,7 @@ final class BrokerAddresses {
     ResponseHeaderData header = new ResponseHeaderData(in, headerVersion);
     ApiMessage body = key.messageType.newResponse();
     body.read(in, version);
-    replaceIn(body);
+    rewrite(body);
     ObjectSerializationCache cache = new ObjectSerializationCache();
     int size = header.size(cache, headerVersion) + body.size(cache, version);
     ByteBufferAccessor out = new ByteBufferAccessor(ByteBuffer.allocate(size));
@@ -81,7 +81,7 @@ final class BrokerAddresses {
     return out.buffer().array();
   }
 
-  private void replaceIn(ApiMessage body) {
+  private void rewrite(ApiMessage body) {
     if (body instanceof MetadataResponseData metadata) {
       metadata.brokers().forEach(each -> replace(each.nodeId(), each::setHost, each::setPort));
     } else if (body instanceof DescribeClusterResponseData cluster) {
@@ -100,7 +100,7 @@ final class BrokerAddresses {
     } else {
       ApiVersion fetch = ((ApiVersionsResponseData) body).apiKeys().find(ApiKeys.FETCH.id);
       if (fetch != null) {
-        fetch.setMaxVersion((short) Math.min(fetch.maxVersion(), LAST_FETCH));
+        fetch.setMaxVersion((short) Math.min(fetch.maxVersion(), MAX_FETCH_VERSION));
       }
     }
   }

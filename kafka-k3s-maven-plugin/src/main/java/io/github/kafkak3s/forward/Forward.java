@@ -49,7 +49,10 @@ public final class Forward {
       }
     }
     CompletableFuture.runAsync(() -> {
-      if (brokers.stream().filter(broker -> broker.forward().isReached()).count() == 0) {
+      if (brokers.stream()
+              .filter(broker -> broker.forward().awaitFirstAttempt())
+              .count()
+          == 0) {
         end(brokers, 1);
       }
       System.out.println(READY);

@@ -30,7 +30,7 @@ record ForwardedBroker(
    * A pending request is dropped after this many later requests, because Produce requests with
    * acks=0 never get a response.
    */
-  private static final int MAX_OPEN = 100_000;
+  private static final int MAX_PENDING_REQUESTS = 100_000;
 
   /** A pending request whose response must be rewritten. */
   private record Request(short key, short version) {}
@@ -115,9 +115,9 @@ record ForwardedBroker(
     short key = from.readShort();
     short version = from.readShort();
     int correlation = from.readInt();
-    if (BrokerAddresses.areIn(key)) {
+    if (BrokerAddresses.needsRewrite(key)) {
       open.put(correlation, new Request(key, version));
-      open.headMap(correlation - MAX_OPEN).clear();
+      open.headMap(correlation - MAX_PENDING_REQUESTS).clear();
     }
     to.writeInt(size);
     to.writeShort(key);
@@ -136,7 +136,7 @@ record ForwardedBroker(
       to.writeInt(size);
       copy(from, to, size);
     } else {
-      byte[] response = addresses.replaceIn(from.readNBytes(size), request.key, request.version);
+      byte[] response = addresses.rewrite(from.readNBytes(size), request.key, request.version);
       to.writeInt(response.length);
       to.write(response);
     }

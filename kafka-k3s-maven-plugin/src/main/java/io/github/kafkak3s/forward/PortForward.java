@@ -36,7 +36,7 @@ final class PortForward {
   private volatile int port;
   private volatile boolean isClosed;
   private volatile Process process;
-  private volatile String said = "";
+  private volatile String lastMessage = "";
 
   PortForward(List<String> kubectl, String pod, int port) {
     this.pod = pod;
@@ -53,13 +53,14 @@ final class PortForward {
   /** Returns the local port that kubectl currently forwards to the pod. */
   int port() throws IOException {
     if (port == 0) {
-      throw new IOException(said.isEmpty() ? "kubectl port-forward is starting" : said);
+      throw new IOException(
+          lastMessage.isEmpty() ? "kubectl port-forward is starting" : lastMessage);
     }
     return port;
   }
 
   /** Waits for the first attempt to succeed or fail, and returns whether the port is forwarded. */
-  boolean isReached() {
+  boolean awaitFirstAttempt() {
     try {
       first.await();
     } catch (InterruptedException e) {
@@ -77,12 +78,12 @@ final class PortForward {
 
   /** Prints why the broker is unreachable, unless the previous message was identical. */
   void report(IOException failure) {
-    say(String.valueOf(failure.getMessage()));
+    printIfChanged(String.valueOf(failure.getMessage()));
   }
 
-  private synchronized void say(String text) {
-    if (!text.equals(said)) {
-      said = text;
+  private synchronized void printIfChanged(String text) {
+    if (!text.equals(lastMessage)) {
+      lastMessage = text;
       System.out.println(pod + ": " + text);
     }
   }
@@ -94,7 +95,7 @@ final class PortForward {
         process.getOutputStream().close();
         read(process);
       } catch (IOException | UncheckedIOException e) {
-        say(e.getMessage());
+        printIfChanged(e.getMessage());
       }
       port = 0;
       first.countDown();
@@ -112,13 +113,13 @@ final class PortForward {
         Matcher forwards = FORWARDS.matcher(line);
         if (forwards.matches()) {
           port = Integer.parseInt(forwards.group(1));
-          say("forwarded");
+          printIfChanged("forwarded");
           first.countDown();
         } else if (port != 0 && FAILED.matcher(line).matches()) {
-          say(line.strip());
+          printIfChanged(line.strip());
           return;
         } else if (port == 0 && !DEBUG.matcher(line).matches()) {
-          say(line.strip());
+          printIfChanged(line.strip());
         }
       }
     } finally {

@@ -82,7 +82,7 @@ final class Decisions {
    * Returns the locations of overrides that disable a rule without findings. Call after all
    * findings were processed.
    */
-  Set<Place> unneeded() {
+  Set<Place> unusedLocations() {
     Set<Place> unneeded = new HashSet<>(resolve(new Findings()).keySet());
     unneeded.removeAll(used);
     return unneeded;

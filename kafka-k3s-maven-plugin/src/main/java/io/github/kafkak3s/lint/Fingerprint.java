@@ -21,7 +21,7 @@ final class Fingerprint {
 
   /** Returns the identity of a finding: its object, its path and the fingerprint of its key. */
   static Finding.Identity identity(ObjectFinding found, String key) {
-    ObjectFinding named = found.isInItsFile() ? found : found.known();
+    ObjectFinding named = found.isInOwnFile() ? found : found.canonical();
     return new Finding.Identity(object(named), pointer(named), of(key));
   }
 

@@ -73,7 +73,7 @@ public record LintReport(
   public String summary() {
     StringBuilder text = new StringBuilder();
     int errors = counts.get(Severity.ERROR);
-    int infos = counts.get(Severity.INFO) - unneeded();
+    int infos = counts.get(Severity.INFO) - countNoActionInfos();
     if (errors + counts.get(Severity.WARNING) + infos == 0) {
       text.append("no findings");
     } else {
@@ -97,7 +97,7 @@ public record LintReport(
   }
 
   /** Returns the number of info findings that require no action. */
-  private int unneeded() {
+  private int countNoActionInfos() {
     return (int) findings.stream()
         .filter(finding -> finding.severity() == Severity.INFO)
         .filter(finding -> finding.impact() == Impact.NONE)

@@ -190,7 +190,7 @@ public final class LintRun {
       }
       if (outside.covers(each)) {
         suppressed++;
-      } else if (!isKnown(each, bundle)) {
+      } else if (!isDuplicate(each, bundle)) {
         add(each, settings);
       }
     }
@@ -227,7 +227,7 @@ public final class LintRun {
    * Returns whether a finding was already reported. One line of kafka.yaml may affect many objects,
    * and many overlays may share one base.
    */
-  private boolean isKnown(ObjectFinding found, ManifestModel bundle) {
+  private boolean isDuplicate(ObjectFinding found, ManifestModel bundle) {
     Finding finding = found.finding();
     boolean isTraced = !found.place().equals(finding.place());
     String file = finding.place().file();
@@ -301,15 +301,15 @@ public final class LintRun {
     if (severity == Severity.ERROR) {
       uncounted.add(finding);
     }
-    if (keepsAll || !onlyCounts && free(severity) > 0) {
+    if (keepsAll || !onlyCounts && remainingCapacity(severity) > 0) {
       kept.computeIfAbsent(severity, any -> new ArrayList<>())
           .add(finding.identifiedAs(Fingerprint.identity(found, key)));
-      onlyCounts = !keepsAll && baseline.isEmpty() && free(Severity.ERROR) == 0;
+      onlyCounts = !keepsAll && baseline.isEmpty() && remainingCapacity(Severity.ERROR) == 0;
     }
   }
 
   /** Returns how many more findings of a severity fit into the report. */
-  private int free(Severity severity) {
+  private int remainingCapacity(Severity severity) {
     int free = MAX_FINDINGS;
     for (Map.Entry<Severity, List<Finding>> same : kept.entrySet()) {
       if (same.getKey().compareTo(severity) <= 0) {
@@ -350,9 +350,9 @@ public final class LintRun {
    * Returns the locations of unused rule overrides and of unused suppression comments outside the
    * bundles. Call after all bundles were checked.
    */
-  public Set<Place> unneeded() {
-    Set<Place> unneeded = new HashSet<>(outside.unneeded());
-    unneeded.addAll(decisions.unneeded());
+  public Set<Place> unusedSuppressionLocations() {
+    Set<Place> unneeded = new HashSet<>(outside.unusedLocations());
+    unneeded.addAll(decisions.unusedLocations());
     return unneeded;
   }
 

@@ -52,7 +52,7 @@ public record LintSettings(
   }
 
   /** Returns whether any override sets a rule's severity to error. */
-  public boolean raises() {
+  public boolean raisesAnyRuleToError() {
     for (Decision decision : rules.values()) {
       if (decision.severity().equals(Optional.of(Severity.ERROR))) {
         return true;

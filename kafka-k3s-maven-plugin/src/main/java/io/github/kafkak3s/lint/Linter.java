@@ -88,19 +88,20 @@ final class Linter {
     }
     List<ObjectFinding> all = linked(byRule);
     if (subject.bundle().isOneNode()) {
-      all.replaceAll(Linter::ofOneNode);
+      all.replaceAll(Linter::adjustForSingleNode);
     }
     all.sort(BY_FINDING);
-    return subject.bundle().set().builder().isPresent() ? ofBuild(subject, all) : all;
+    return subject.bundle().set().builder().isPresent() ? markKustomizeFindings(subject, all) : all;
   }
 
   /**
    * Appends "as built by" to each finding that arises only after Kustomize has transformed the
    * source files.
    */
-  private List<ObjectFinding> ofBuild(LintInput subject, List<ObjectFinding> findings) {
+  private List<ObjectFinding> markKustomizeFindings(
+      LintInput subject, List<ObjectFinding> findings) {
     Set<String> ids = new HashSet<>();
-    findings.stream().filter(ObjectFinding::isInItsFile).forEach(each -> ids.add(each.ruleId()));
+    findings.stream().filter(ObjectFinding::isInOwnFile).forEach(each -> ids.add(each.ruleId()));
     List<ListedRule> again =
         rules.stream().filter(rule -> ids.contains(rule.rule().id())).toList();
     ManifestModel built = subject.bundle();
@@ -114,7 +115,7 @@ final class Linter {
     List<ObjectFinding> named = new ArrayList<>();
     for (ObjectFinding each : findings) {
       named.add(
-          each.isInItsFile()
+          each.isInOwnFile()
                   && !FileNames.isKustomization(each.place().file())
                   && !known.contains(each.withoutNames())
               ? each.builtBy(builder)
@@ -127,7 +128,7 @@ final class Linter {
    * Lowers the impact of availability warnings for a single-node cluster, where every restart
    * causes downtime anyway.
    */
-  private static ObjectFinding ofOneNode(ObjectFinding found) {
+  private static ObjectFinding adjustForSingleNode(ObjectFinding found) {
     Finding finding = found.finding();
     return finding.impact() == Impact.UNAVAILABLE && finding.severity() == Severity.WARNING
         ? found.with(finding.withImpact(Impact.IN_PRODUCTION))
@@ -146,8 +147,8 @@ final class Linter {
     Set<ObjectFinding> distinct = new LinkedHashSet<>();
     for (Reporter.FindingBuilder each : builders) {
       ObjectFinding found =
-          objects.locate(each.finding(names), each.about(), each.object(), others::have);
-      if (each.isAboutKafka() || !others.have(found.object())) {
+          objects.locate(each.finding(names), each.about(), each.object(), others::contains);
+      if (each.isAboutKafka() || !others.contains(found.object())) {
         distinct.add(found);
       }
     }
@@ -169,7 +170,7 @@ final class Linter {
       for (Precedence precedence : rule.precedes()) {
         List<ObjectFinding> others = byRule.getOrDefault(precedence.ruleId(), List.of());
         if (!others.isEmpty() && !findings.isEmpty()) {
-          Set<ObjectFinding> met = met(others, findings, precedence.where(), subject);
+          Set<ObjectFinding> met = overlapping(others, findings, precedence.where(), subject);
           others.removeAll(met);
           superseded.addAll(met);
         }
@@ -178,7 +179,7 @@ final class Linter {
   }
 
   /** Returns the findings that overlap with any of the more specific findings in {@code exact}. */
-  private static Set<ObjectFinding> met(
+  private static Set<ObjectFinding> overlapping(
       List<ObjectFinding> findings,
       List<ObjectFinding> exact,
       Precedence.Where where,
@@ -200,7 +201,7 @@ final class Linter {
     Set<ObjectFinding> met = new HashSet<>();
     for (ObjectFinding found : findings) {
       for (ObjectFinding other : near.getOrDefault(key.apply(found), List.of())) {
-        if (where != Precedence.Where.VALUE || other.meets(found)) {
+        if (where != Precedence.Where.VALUE || other.mayShareValue(found)) {
           met.add(found);
           break;
         }
@@ -227,9 +228,9 @@ final class Linter {
     if (findings.size() == 1) {
       return worst;
     }
-    ObjectFinding first = worst.known();
+    ObjectFinding first = worst.canonical();
     for (ObjectFinding found : findings) {
-      first = BY_FINDING.compare(found.known(), first) < 0 ? found.known() : first;
+      first = BY_FINDING.compare(found.canonical(), first) < 0 ? found.canonical() : first;
       boolean isWorse = found.finding().severity().compareTo(worst.finding().severity()) < 0;
       worst = isWorse ? found : worst;
     }
@@ -240,7 +241,7 @@ final class Linter {
       }
     }
     Finding finding = worst.finding();
-    return worst.with(finding.at(finding.place(), related)).standingFor(first);
+    return worst.with(finding.at(finding.place(), related)).identifiedBy(first);
   }
 
   /**

@@ -39,7 +39,7 @@ public record ListedRule(
    * Returns only the rules that can report errors, which the {@code generate} goal runs. Skipping
    * the others saves time, because class loading dominates in a cold JVM.
    */
-  public static List<ListedRule> refusing() {
+  public static List<ListedRule> errorRules() {
     return listed(Severity.ERROR);
   }
 

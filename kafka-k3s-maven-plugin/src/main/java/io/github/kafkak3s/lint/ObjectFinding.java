@@ -56,16 +56,16 @@ record ObjectFinding(
   /** Returns a copy with its fingerprint key computed. */
   ObjectFinding keyed() {
     return new ObjectFinding(
-        finding, about, object, written, place, first, Fingerprint.key(known()));
+        finding, about, object, written, place, first, Fingerprint.key(canonical()));
   }
 
   /** Returns the finding that suppressions and baselines are matched against. */
-  ObjectFinding known() {
+  ObjectFinding canonical() {
     return first.orElse(this);
   }
 
   /** Returns a copy that suppressions and baselines identify by the given finding. */
-  ObjectFinding standingFor(ObjectFinding other) {
+  ObjectFinding identifiedBy(ObjectFinding other) {
     boolean isFirst = place.equals(other.place) && about.equals(other.about);
     return new ObjectFinding(
         finding,
@@ -78,7 +78,7 @@ record ObjectFinding(
   }
 
   /** Returns whether the finding is located in the object's own file and not in a patch. */
-  boolean isInItsFile() {
+  boolean isInOwnFile() {
     return written.isPresent()
         && object.isPresent()
         && written.get().equals(object.get().written())
@@ -118,7 +118,7 @@ record ObjectFinding(
   }
 
   /** Returns whether two findings may refer to the same named value. */
-  boolean meets(ObjectFinding other) {
+  boolean mayShareValue(ObjectFinding other) {
     return about.isEmpty() || other.about.isEmpty() || about.equals(other.about);
   }
 

@@ -155,7 +155,7 @@ final class ObjectIndex {
         kustomization == null ? object.map(K8sObject::written) : Optional.of(kustomization));
     return part == null || part.first().equals(part.place())
         ? found
-        : found.standingFor(locate(finding.at(part.first(), List.of()), about, part.object()));
+        : found.identifiedBy(locate(finding.at(part.first(), List.of()), about, part.object()));
   }
 
   /**

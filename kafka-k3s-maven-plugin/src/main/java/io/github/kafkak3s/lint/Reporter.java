@@ -94,7 +94,7 @@ public final class Reporter {
      * hand-written manifests, but an error in generated manifests, which should never have it.
      */
     public FindingBuilder latent() {
-      return severity(bundle().context().isOurs() ? Severity.ERROR : Severity.WARNING);
+      return severity(bundle().context().isGenerated() ? Severity.ERROR : Severity.WARNING);
     }
 
     /** Overrides the rule's default impact for this finding. */

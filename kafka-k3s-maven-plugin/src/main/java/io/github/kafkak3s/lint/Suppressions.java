@@ -180,7 +180,7 @@ final class Suppressions {
    * Returns the locations of suppressions that have expired or match no finding. Call after all
    * findings were processed.
    */
-  Set<Place> unneeded() {
+  Set<Place> unusedLocations() {
     Set<Place> unneeded = new HashSet<>(expired);
     Map<Place, List<Entry>> byPlace =
         entries.stream().collect(Collectors.groupingBy(entry -> entry.suppression.place()));

@@ -35,18 +35,18 @@ final class UnrelatedWorkloads {
   UnrelatedWorkloads(ManifestModel bundle) {
     this.bundle = bundle;
     // All objects of a generated bundle belong to Kafka.
-    if (!bundle.context().isOurs()) {
+    if (!bundle.context().isGenerated()) {
       List<ResolvedHost> hosts = hosts();
       Set<K8sObject> ofKafka = new HashSet<>();
       for (Workload workload : bundle.workloads()) {
-        addObjects(workload, isOfKafka(workload, hosts) ? ofKafka : objects);
+        addObjects(workload, belongsToKafka(workload, hosts) ? ofKafka : objects);
       }
       objects.removeAll(ofKafka);
     }
   }
 
   /** Returns whether an object is unrelated to Kafka. */
-  boolean have(Optional<K8sObject> object) {
+  boolean contains(Optional<K8sObject> object) {
     return object.isPresent() && objects.contains(object.get());
   }
 
@@ -66,7 +66,7 @@ final class UnrelatedWorkloads {
     return hosts;
   }
 
-  private boolean isOfKafka(Workload workload, List<ResolvedHost> hosts) {
+  private boolean belongsToKafka(Workload workload, List<ResolvedHost> hosts) {
     boolean runsKafka = !bundle.nodesOf(workload).isEmpty();
     if (runsKafka || workload.containers().stream().anyMatch(UnrelatedWorkloads::runsZooKeeper)) {
       return runsKafka;
@@ -75,7 +75,7 @@ final class UnrelatedWorkloads {
     boolean mayBeKafka = bundle.nodes().isEmpty() && workload.object().name().contains("kafka");
     return mayBeKafka
         || workload.allContainers().stream().anyMatch(UnrelatedWorkloads::hasTools)
-        || hosts.stream().anyMatch(host -> host.means(workload));
+        || hosts.stream().anyMatch(host -> host.refersTo(workload));
   }
 
   /**

@@ -46,7 +46,7 @@ final class VariableNames {
     Optional<NodeOption> written = node.orElseThrow().declared().explicit(option);
     if (written.isPresent()) {
       // An image may accept two variable names for a property, so use the one in effect.
-      return written.get().isOfVariable()
+      return written.get().isFromVariable()
           ? written.get().variable().orElseThrow().name()
           : option;
     }

@@ -48,7 +48,7 @@ public record ExternalAccess(
   }
 
   /** Returns the HTTP routes that target the listeners of a Kafka node. */
-  public static List<ExternalAccess> byHttp(
+  public static List<ExternalAccess> httpRoutesTo(
       ManifestModel bundle, List<Route> routes, KafkaNode node) {
     return all(bundle, routes, node).stream()
         .filter(each -> each.type() == Type.HTTP_ROUTE)

@@ -24,7 +24,7 @@ public record KubernetesNode(
     Optional<Quantity> memory,
     Optional<Quantity> disk,
     boolean isSchedulable) {
-  static KubernetesNode counted(String name, boolean isServer) {
+  static KubernetesNode placeholder(String name, boolean isServer) {
     return new KubernetesNode(
         name,
         isServer,

@@ -28,7 +28,7 @@ public record LintContext(
     Optional<String> loadBalancer,
     Optional<KafkaRelease> release,
     Set<String> secrets,
-    boolean isOurs,
+    boolean isGenerated,
     List<Guarantee> guarantees,
     Optional<Integer> minIsr) {
   private static final int MAX_NODES = 10_000;
@@ -57,7 +57,7 @@ public record LintContext(
         loadBalancer,
         release,
         secrets,
-        isOurs,
+        isGenerated,
         guarantees,
         minIsr);
   }
@@ -68,7 +68,14 @@ public record LintContext(
    */
   public LintContext withMinIsr(int kept) {
     return new LintContext(
-        nodes, kubernetes, loadBalancer, release, secrets, isOurs, guarantees, Optional.of(kept));
+        nodes,
+        kubernetes,
+        loadBalancer,
+        release,
+        secrets,
+        isGenerated,
+        guarantees,
+        Optional.of(kept));
   }
 
   /** Returns the Kubernetes nodes that accept pods, or empty if the nodes are unknown. */
@@ -81,16 +88,16 @@ public record LintContext(
    *
    * @throws IllegalArgumentException if a count is negative or above 10,000
    */
-  public static List<KubernetesNode> counted(int servers, int agents) {
+  public static List<KubernetesNode> placeholderNodes(int servers, int agents) {
     if (servers < 0 || agents < 0 || servers > MAX_NODES || agents > MAX_NODES) {
       throw new IllegalArgumentException("servers=" + servers + ",agents=" + agents);
     }
     List<KubernetesNode> nodes = new ArrayList<>();
     for (int i = 1; i <= servers; i++) {
-      nodes.add(KubernetesNode.counted("server-" + i, true));
+      nodes.add(KubernetesNode.placeholder("server-" + i, true));
     }
     for (int i = 1; i <= agents; i++) {
-      nodes.add(KubernetesNode.counted("agent-" + i, false));
+      nodes.add(KubernetesNode.placeholder("agent-" + i, false));
     }
     return List.copyOf(nodes);
   }
@@ -117,7 +124,7 @@ public record LintContext(
         return Optional.empty();
       }
     }
-    List<KubernetesNode> nodes = counted(Math.max(servers, 0), Math.max(agents, 0));
+    List<KubernetesNode> nodes = placeholderNodes(Math.max(servers, 0), Math.max(agents, 0));
     return nodes.isEmpty() ? Optional.empty() : Optional.of(nodes);
   }
 }

@@ -204,8 +204,8 @@ public record ManifestModel(
    * or it contains Argo CD or Flux objects or annotations.
    */
   public boolean isGitOps() {
-    return context.isOurs()
-        || set.objects().stream().anyMatch(object -> object.isOfArgo() || object.isOfFlux());
+    return context.isGenerated()
+        || set.objects().stream().anyMatch(object -> object.usesArgoCd() || object.usesFlux());
   }
 
   /**
@@ -225,7 +225,7 @@ public record ManifestModel(
     for (K8sObject object : set.ofKind("ConfigMap")) {
       scripts.addAll(K8sObject.texts(object.node().at("data")).values());
     }
-    return scripts.stream().anyMatch(script -> ContainerScript.holds(script, words));
+    return scripts.stream().anyMatch(script -> ContainerScript.containsAll(script, words));
   }
 
   /**
@@ -233,7 +233,7 @@ public record ManifestModel(
    * auto-created topics and to topics that kafka.yaml or a script declares without a factor.
    */
   public boolean usesDefaultFactor(KafkaNode broker) {
-    return context.isOurs()
+    return context.isGenerated()
         || broker.declared().flag("auto.create.topics.enable").orElse(true)
         || Stream.concat(topicCalls().stream(), TopicCall.declared(this).stream())
             .anyMatch(call -> call.factor().isEmpty());

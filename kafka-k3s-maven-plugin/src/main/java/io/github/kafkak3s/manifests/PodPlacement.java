@@ -53,23 +53,23 @@ public final class PodPlacement {
     List<Separation> separations = new ArrayList<>();
     YamlNode spec = workload.podSpec();
     for (YamlNode term : spec.itemsAt("affinity", "podAntiAffinity", REQUIRED)) {
-      if (missedKey(term).isEmpty()) {
+      if (intendedTopologyKey(term).isEmpty()) {
         separations.add(new Separation(Selector.of(term.at("labelSelector")), term, true));
       }
     }
     for (YamlNode weighted : spec.itemsAt("affinity", "podAntiAffinity", PREFERRED)) {
       YamlNode term = weighted.at("podAffinityTerm");
-      if (term != null && missedKey(term).isEmpty()) {
+      if (term != null && intendedTopologyKey(term).isEmpty()) {
         separations.add(new Separation(Selector.of(term.at("labelSelector")), term, false));
       }
     }
     for (YamlNode each : spec.itemsAt("topologySpreadConstraints")) {
-      long skew = Options.whole(each.textAt("maxSkew")).orElse(1L);
+      long skew = Options.parseLong(each.textAt("maxSkew")).orElse(1L);
       boolean isAnyway = each.textAt("whenUnsatisfiable").equals("ScheduleAnyway");
       boolean isRequired = skew <= 1 && !isAnyway;
       // A maxSkew of at least the replica count allows all pods on one node.
       boolean isFelt = skew <= 1 || skew < workload.replicas();
-      if (isFelt && !(isAnyway && missedKey(each).isPresent())) {
+      if (isFelt && !(isAnyway && intendedTopologyKey(each).isPresent())) {
         separations.add(new Separation(Selector.of(each.at("labelSelector")), each, isRequired));
       }
     }
@@ -79,12 +79,12 @@ public final class PodPlacement {
   /**
    * Returns the correct node label if the {@code topologyKey} of a term or constraint is misspelt.
    */
-  public static Optional<String> missedKey(YamlNode term) {
-    return NodeLabels.missed(term.textAt("topologyKey"));
+  public static Optional<String> intendedTopologyKey(YamlNode term) {
+    return NodeLabels.correctionFor(term.textAt("topologyKey"));
   }
 
   /** Returns the terms and constraints whose topology key is misspelt and so matches no node. */
-  public static List<YamlNode> missed(Workload workload) {
+  public static List<YamlNode> termsWithMisspeltKey(Workload workload) {
     YamlNode spec = workload.podSpec();
     List<YamlNode> terms = new ArrayList<>(spec.itemsAt("affinity", "podAntiAffinity", REQUIRED));
     for (YamlNode weighted : spec.itemsAt("affinity", "podAntiAffinity", PREFERRED)) {
@@ -93,7 +93,7 @@ public final class PodPlacement {
       }
     }
     terms.addAll(spec.itemsAt("topologySpreadConstraints"));
-    terms.removeIf(term -> missedKey(term).isEmpty());
+    terms.removeIf(term -> intendedTopologyKey(term).isEmpty());
     return List.copyOf(terms);
   }
 
@@ -111,13 +111,13 @@ public final class PodPlacement {
     return separates(one, other, isRequired)
         || separates(other, one, isRequired)
         || !Collections.disjoint(hostPorts(one), hostPorts(other))
-        || !meet(one.workload(), other.workload());
+        || !mayTargetSameNode(one.workload(), other.workload());
   }
 
   private static boolean separates(KafkaNode one, KafkaNode other, boolean isRequired) {
     for (Separation each : separations(one.workload())) {
       if ((each.isRequired() || !isRequired)
-          && looksInto(each.node(), one.workload(), other.workload())
+          && mayApplyToNamespace(each.node(), one.workload(), other.workload())
           && each.selector().matches(other.workload().podLabels(other.index()))) {
         return true;
       }
@@ -129,7 +129,7 @@ public final class PodPlacement {
    * Returns whether an affinity term of {@code one} may apply to the namespace of {@code other}. By
    * default a term applies only to its own namespace.
    */
-  private static boolean looksInto(YamlNode term, Workload one, Workload other) {
+  private static boolean mayApplyToNamespace(YamlNode term, Workload one, Workload other) {
     List<YamlNode> named = term.itemsAt("namespaces");
     String namespace = other.object().namespace();
     if (term.at("namespaceSelector") != null) {
@@ -160,16 +160,16 @@ public final class PodPlacement {
   }
 
   /** Returns false if both pod templates restrict their nodes and the restrictions differ. */
-  private static boolean meet(Workload one, Workload other) {
-    String asked = asked(one);
-    String otherAsked = asked(other);
+  private static boolean mayTargetSameNode(Workload one, Workload other) {
+    String asked = nodeConstraints(one);
+    String otherAsked = nodeConstraints(other);
     return asked.isEmpty() || otherAsked.isEmpty() || asked.equals(otherAsked);
   }
 
   /**
    * Returns a template's node name, node selector and required node affinity as comparable text.
    */
-  private static String asked(Workload workload) {
+  private static String nodeConstraints(Workload workload) {
     YamlNode spec = workload.podSpec();
     StringBuilder asked = new StringBuilder(spec.textAt("nodeName"));
     for (YamlNode node :

@@ -54,7 +54,7 @@ public record PolicyView(ManifestModel bundle) {
   }
 
   /** Returns the policy that closes a workload's port to all pods of other workloads, if any. */
-  public Optional<Block> closing(Workload target, int port) {
+  public Optional<Block> blockingOtherPods(Workload target, int port) {
     return blocking("ingress", target, "TCP", port, Peer.anyExcept(target));
   }
 
@@ -68,7 +68,7 @@ public record PolicyView(ManifestModel bundle) {
    * Returns whether the bundle has third-party network policies, such as Cilium's or Calico's.
    * Their effect is not analyzed.
    */
-  public boolean hasOtherKinds() {
+  public boolean hasThirdPartyPolicies() {
     return bundle.set().objects().stream()
         .anyMatch(each -> each.kind().endsWith("NetworkPolicy")
             && each.group().matches("(?!networking\\.k8s\\.io).+\\..+"));
@@ -93,7 +93,7 @@ public record PolicyView(ManifestModel bundle) {
         }
       }
     }
-    return first == null || hasOtherKinds()
+    return first == null || hasThirdPartyPolicies()
         ? Optional.empty()
         : Optional.of(new Block(first, direction));
   }
@@ -130,7 +130,7 @@ public record PolicyView(ManifestModel bundle) {
   private boolean mayBePeer(YamlNode rule, String field, NetworkPolicy policy, Peer other) {
     List<YamlNode> peers = rule.itemsAt(field);
     for (YamlNode peer : peers) {
-      if (peer.at("ipBlock") != null || mayBe(peer, policy.object().namespace(), other)) {
+      if (peer.at("ipBlock") != null || maySelect(peer, policy.object().namespace(), other)) {
         return true;
       }
     }
@@ -138,9 +138,9 @@ public record PolicyView(ManifestModel bundle) {
   }
 
   /** Returns whether an entry of {@code from} or {@code to} may select the peer. */
-  private boolean mayBe(YamlNode peer, String namespace, Peer other) {
+  private boolean maySelect(YamlNode peer, String namespace, Peer other) {
     if (other.except().isPresent()) {
-      return !isOnly(peer, other.except().get());
+      return !selectsOnly(peer, other.except().get());
     }
     YamlNode pods = peer.at("podSelector");
     if (other.workload().isEmpty()) {
@@ -159,7 +159,7 @@ public record PolicyView(ManifestModel bundle) {
    * Returns whether a peer entry definitely selects only the given workload: it includes all labels
    * of the workload's selector and matches no other workload in the bundle.
    */
-  private boolean isOnly(YamlNode peer, Workload workload) {
+  private boolean selectsOnly(YamlNode peer, Workload workload) {
     Selector own = Selector.of(workload.object().node().at("spec", "selector"));
     Selector asked = Selector.of(peer.at("podSelector"));
     return peer.at("namespaceSelector") == null

@@ -35,7 +35,7 @@ public record Route(K8sObject object, boolean isHttp, List<Target> targets) {
   private static final Map<String, Integer> TRAEFIK = Map.of("web", 80, "websecure", 443);
 
   /** Annotation keywords that make ingress controllers forward raw TCP connections. */
-  private static final List<String> PASSING = List.of("passthrough", "tcp", "stream");
+  private static final List<String> PASSTHROUGH_KEYWORDS = List.of("passthrough", "tcp", "stream");
 
   /** The syntax of an ingress-nginx TCP service entry (see "Exposing TCP and UDP services"). */
   private static final Pattern NGINX =
@@ -67,7 +67,9 @@ public record Route(K8sObject object, boolean isHttp, List<Target> targets) {
       boolean isHttp = HTTP.contains(object.kind());
       if (isHttp || TCP.contains(object.kind())) {
         routes.add(new Route(
-            object, isHttp && !isPassing(object), targets(object, opened(object, bundle.set()))));
+            object,
+            isHttp && !isPassthrough(object),
+            targets(object, opened(object, bundle.set()))));
       } else if (object.is("ConfigMap")) {
         ofNginx(object).ifPresent(routes::add);
       }
@@ -91,9 +93,9 @@ public record Route(K8sObject object, boolean isHttp, List<Target> targets) {
     return names.stream().allMatch(name -> name.matches("[a-z0-9.-]+")) ? names : List.of();
   }
 
-  private static boolean isPassing(K8sObject object) {
+  private static boolean isPassthrough(K8sObject object) {
     String told = object.annotations().toString().toLowerCase(Locale.ROOT);
-    return PASSING.stream().anyMatch(told::contains);
+    return PASSTHROUGH_KEYWORDS.stream().anyMatch(told::contains);
   }
 
   /** Returns the proxy ports that a route is attached to; 0 means an unknown port. */

@@ -59,14 +59,14 @@ public record TopicCall(
   }
 
   /** Returns whether {@code --bootstrap-server} points outside the given cluster. */
-  public boolean isElsewhere(KafkaCluster cluster, ManifestModel bundle) {
+  public boolean targetsOtherCluster(KafkaCluster cluster, ManifestModel bundle) {
     Matcher server = SERVER.matcher(text);
     if (!server.find()) {
       return false;
     }
     ResolvedHost host = bundle.dns().resolve(server.group(1), object.namespace());
     return host.kind() != ResolvedHost.Kind.LOOPBACK
-        && cluster.workloads().stream().noneMatch(host::means);
+        && cluster.workloads().stream().noneMatch(host::refersTo);
   }
 
   /** Finds the topic creation commands in container commands and mounted scripts. */

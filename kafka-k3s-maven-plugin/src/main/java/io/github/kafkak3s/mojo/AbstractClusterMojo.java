@@ -35,7 +35,7 @@ abstract class AbstractClusterMojo extends AbstractGoalMojo {
     forEachModule(module -> {
       if (!isSkipped(goal, goal, isSkipped)) {
         CompileStep step = step(module, outputDirectory);
-        if (!isOfAnother(step)) {
+        if (!belongsToOtherModule(step)) {
           work.on(step);
         }
       }
@@ -47,11 +47,12 @@ abstract class AbstractClusterMojo extends AbstractGoalMojo {
    * POM configures one file for the tests of all modules, only the module that contains the file
    * has manifests.
    */
-  final boolean isOfAnother(CompileStep step) {
+  final boolean belongsToOtherModule(CompileStep step) {
     Optional<String> owner = step.owner();
     if (owner.isPresent()) {
       String goal = step.module().execution().getGoal();
-      getLog().info("Skipping %s: %s belongs to %s".formatted(goal, step.shownFile(), owner.get()));
+      getLog()
+          .info("Skipping %s: %s belongs to %s".formatted(goal, step.displayFile(), owner.get()));
     }
     return owner.isPresent();
   }

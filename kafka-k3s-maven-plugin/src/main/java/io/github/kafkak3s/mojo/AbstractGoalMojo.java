@@ -30,7 +30,7 @@ abstract class AbstractGoalMojo extends AbstractMojo {
   private MavenPluginManager plugins;
 
   /** Whether this instance was configured for one module by another instance of the goal. */
-  private boolean isSetUp;
+  private boolean isDelegate;
 
   /** Skips every goal of this plugin. */
   @Parameter(property = "kafka-k3s.skip", defaultValue = "false")
@@ -67,8 +67,9 @@ abstract class AbstractGoalMojo extends AbstractMojo {
   final void forEachModule(Work<BuildModule> work)
       throws MojoExecutionException, MojoFailureException {
     BuildModule called = module();
-    List<ModuleCall> calls = isSetUp || !called.isCalled() ? List.of() : ModuleCall.of(called);
-    if (calls.isEmpty() || calls.size() == 1 && calls.get(0).isMade(called)) {
+    List<ModuleCall> calls =
+        isDelegate || !called.isCommandLineInvocation() ? List.of() : ModuleCall.of(called);
+    if (calls.isEmpty() || calls.size() == 1 && calls.get(0).isCurrentInvocation(called)) {
       work.on(called);
       return;
     }
@@ -100,7 +101,7 @@ abstract class AbstractGoalMojo extends AbstractMojo {
           "The parameters of " + other.getArtifactId() + " cannot be used: " + e.getMessage(), e);
     }
     try {
-      goal.isSetUp = true;
+      goal.isDelegate = true;
       goal.execute();
     } finally {
       plugins.releaseMojo(goal, its);

@@ -73,11 +73,11 @@ abstract class AbstractLocalMojo extends AbstractClusterMojo {
    * Rejects {@code kafka-k3s.manifests}, which these goals do not support. Only warns if the goal
    * is bound to a phase, because the property may be intended for {@code lint}.
    */
-  final void refuseManifests(BuildModule module) throws MojoFailureException {
+  final void rejectManifestsProperty(BuildModule module) throws MojoFailureException {
     if (module.session().getUserProperties().containsKey(MANIFESTS)) {
       String text = MANIFESTS + ": not supported by " + module.execution().getGoal()
           + ", which starts the cluster of kafka.yaml (kafka-k3s.file); use rehearse for manifests";
-      if (module.isCalled()) {
+      if (module.isCommandLineInvocation()) {
         throw new MojoFailureException(text);
       }
       getLog().warn(text);
@@ -95,7 +95,7 @@ abstract class AbstractLocalMojo extends AbstractClusterMojo {
       throw new MojoFailureException("kafka-k3s.local.nodes: \"" + localNodes
           + "\" is not supported; use 1 for a single broker, or leave it out for all nodes");
     }
-    RunnableCluster cluster = only(step, compilation);
+    RunnableCluster cluster = singleCluster(step, compilation);
     Findings changes = new Findings();
     step.compare(step.committed(), compilation, Set.of(), changes);
     changes.sorted().stream()
@@ -158,12 +158,12 @@ abstract class AbstractLocalMojo extends AbstractClusterMojo {
     return Optional.of(new FixedPorts(host, Integer.parseInt(parts.group(2))));
   }
 
-  private static RunnableCluster only(CompileStep step, Compilation compilation)
+  private static RunnableCluster singleCluster(CompileStep step, Compilation compilation)
       throws MojoFailureException {
-    step.requireOne(compilation);
+    step.requireSingleEnvironment(compilation);
     List<RunnableCluster> clusters = RunnableCluster.compiled(step, compilation, Optional.empty());
     if (clusters.size() != 1) {
-      throw new MojoFailureException(step.shownFile() + " has " + clusters.size()
+      throw new MojoFailureException(step.displayFile() + " has " + clusters.size()
           + " clusters, but only one can be started: "
           + String.join(", ", clusters.stream().map(RunnableCluster::name).toList()));
     }

@@ -24,7 +24,7 @@ record BaseComparison(CompileStep step, Optional<String> named, BaseCommit serve
   void compare(Compilation compilation) throws MojoFailureException {
     Optional<String> base = named.or(server::find);
     if (base.isEmpty()) {
-      if (server.isOnServer()) {
+      if (server.isCiBuild()) {
         String problem =
             "the CI environment does not identify it. Set -Dkafka-k3s.base=origin/main, or the branch that is deployed; in builds of that branch itself, HEAD~1";
         step.log().warn(notCompared("the deployed commit", problem));
@@ -47,7 +47,7 @@ record BaseComparison(CompileStep step, Optional<String> named, BaseCommit serve
 
   private String notCompared(String commit, String problem) {
     return "%s is not compared with %s, so a change that stops Kafka is not found: %s"
-        .formatted(step.shownOutput(), commit, problem);
+        .formatted(step.displayOutput(), commit, problem);
   }
 
   private void compare(Compilation compilation, String revision, ChangedFiles difference)
@@ -55,7 +55,7 @@ record BaseComparison(CompileStep step, Optional<String> named, BaseCommit serve
     Findings findings = new Findings();
     // Git's notation for a path in another commit.
     CommittedBundles deployed =
-        step.committed().withFiles(revision + ":" + step.shownOutput(), difference.before());
+        step.committed().withFiles(revision + ":" + step.displayOutput(), difference.before());
     step.compare(deployed, compilation, Set.of(), findings);
     try {
       new Console(step.module(), new FindingText("", deployed::source))
@@ -64,7 +64,7 @@ record BaseComparison(CompileStep step, Optional<String> named, BaseCommit serve
       throw new MojoFailureException(
           "%s\nThe running cluster has the manifests of %s and cannot take this change. To correct or accept it, run: git restore --source=%s %s && %s"
               .formatted(
-                  e.getMessage(), revision, revision, step.shownOutput(), step.repairCommand()),
+                  e.getMessage(), revision, revision, step.displayOutput(), step.repairCommand()),
           e);
     }
   }

@@ -49,13 +49,13 @@ record BuildBrokers(Map<Object, Object> context, String cluster) {
    *
    * @param subject a description of their cluster
    */
-  void keep(AutoCloseable brokers, String subject, BuildModule module) {
+  void register(AutoCloseable brokers, String subject, BuildModule module) {
     context.put(SUBJECT + key(), subject);
     context.put(key(), brokers);
     // Several modules of a parallel build may start brokers at once.
     MavenExecutionRequest request = module.session().getRequest();
     synchronized (request) {
-      request.setExecutionListener(ending(request.getExecutionListener(), module));
+      request.setExecutionListener(stoppingListener(request.getExecutionListener(), module));
     }
   }
 
@@ -77,7 +77,7 @@ record BuildBrokers(Map<Object, Object> context, String cluster) {
     return !keys.isEmpty();
   }
 
-  private ExecutionListener ending(ExecutionListener others, BuildModule module) {
+  private ExecutionListener stoppingListener(ExecutionListener others, BuildModule module) {
     MavenProject project = module.project();
     return (ExecutionListener) Proxy.newProxyInstance(
         ExecutionListener.class.getClassLoader(),

@@ -29,7 +29,7 @@ record BuildModule(Log log, MavenSession session, MavenProject project, MojoExec
   }
 
   /** Returns whether the goal was invoked on the command line rather than bound to a phase. */
-  boolean isCalled() {
+  boolean isCommandLineInvocation() {
     return execution.getSource() == MojoExecution.Source.CLI;
   }
 
@@ -79,11 +79,13 @@ record BuildModule(Log log, MavenSession session, MavenProject project, MojoExec
     String called = session.getUserProperties().getProperty("kafka-k3s." + name);
     Path directory = named.toPath().toAbsolutePath().normalize();
     // A path on the command line is relative to the execution root, not to each module.
-    if (isCalled() && called != null && directory.equals(paths().base().resolve(called))) {
+    if (isCommandLineInvocation()
+        && called != null
+        && directory.equals(paths().base().resolve(called))) {
       directory = paths().root().resolve(called);
     }
     boolean isOnly = hasManifests || session.getUserProperties().containsKey("kafka-k3s.file");
-    return isOnly && isCalled() ? directory : directoryIn(directory.toFile());
+    return isOnly && isCommandLineInvocation() ? directory : directoryIn(directory.toFile());
   }
 
   /** Returns this module's location within a directory that several modules may share. */
@@ -94,7 +96,7 @@ record BuildModule(Log log, MavenSession session, MavenProject project, MojoExec
   /**
    * Returns the {@code secretsDirectory} parameter of the {@code secrets} goal, or null if unset.
    */
-  File directoryOfSecrets() {
+  File secretsDirectory() {
     String property = "kafka-k3s.secretsDirectory";
     return pom()
         .text(execution.getExecutionId(), "secretsDirectory")
@@ -109,7 +111,7 @@ record BuildModule(Log log, MavenSession session, MavenProject project, MojoExec
     Path path = named.toPath().toAbsolutePath().normalize();
     if (!Files.exists(path)) {
       throw new MojoFailureException(
-          "kafka-k3s.manifests: " + paths().shown(path) + " does not exist");
+          "kafka-k3s.manifests: " + paths().displayPath(path) + " does not exist");
     }
     return path;
   }
@@ -139,7 +141,7 @@ record BuildModule(Log log, MavenSession session, MavenProject project, MojoExec
   /**
    * Returns a command that reruns a goal with the current properties and one more flag set to true.
    */
-  String repeated(String goal, String option) {
+  String rerunCommand(String goal, String option) {
     Map<String, String> options = new TreeMap<>();
     for (String name : session.getUserProperties().stringPropertyNames()) {
       if (name.startsWith(PROPERTIES)) {
@@ -148,7 +150,7 @@ record BuildModule(Log log, MavenSession session, MavenProject project, MojoExec
     }
     options.put(PROPERTIES + option, "true");
     // Include the execution id, because a plain command ignores the execution's configuration.
-    boolean isOfPom = !isCalled() && execution.getGoal().equals(goal);
+    boolean isOfPom = !isCommandLineInvocation() && execution.getGoal().equals(goal);
     return command(isOfPom ? goal + "@" + execution.getExecutionId() : goal, options);
   }
 
@@ -156,7 +158,7 @@ record BuildModule(Log log, MavenSession session, MavenProject project, MojoExec
    * Rewrites goal names in a finding's help line into commands that work for this module. The goal
    * is fully qualified if the POM does not declare the plugin.
    */
-  String callable(String line) {
+  String qualifyCommands(String line) {
     return line.startsWith("  help: ")
         ? GOAL.matcher(line)
             .replaceAll(goal -> Matcher.quoteReplacement(command(goal.group(1), Map.of())))

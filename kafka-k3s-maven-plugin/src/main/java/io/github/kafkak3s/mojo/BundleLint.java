@@ -74,7 +74,7 @@ final class BundleLint {
         source -> {
           Findings faults = new Findings();
           ManifestSet set = neighbours.complete(source.read(faults));
-          return linted(set, LintContext.NONE, faults, Origin.ITSELF, settings);
+          return lintBundle(set, LintContext.NONE, faults, Origin.ITSELF, settings);
         },
         this::add);
     return settings;
@@ -107,7 +107,7 @@ final class BundleLint {
           LintContext context = LintContexts.of(file);
           Integer kept = minIsr.get(bundle.directory());
           Findings faults = new Findings();
-          return linted(
+          return lintBundle(
               ManifestSet.of(bundle, outputName + "/" + bundle.directory(), faults),
               kept == null ? context : context.withMinIsr(kept),
               faults,
@@ -121,7 +121,7 @@ final class BundleLint {
     return last;
   }
 
-  private Linted linted(
+  private Linted lintBundle(
       ManifestSet set, LintContext said, Findings faults, Origin origin, LintSettings settings) {
     LintContext context = options.hosts().map(said::withNodes).orElse(said);
     ManifestModel bundle = ManifestModel.of(set, context, catalogues);

@@ -76,14 +76,14 @@ public final class CheckMojo extends AbstractClusterMojo {
   private void compare(CompileStep step, Compilation compilation) throws MojoFailureException {
     Comparison comparison = step.comparison(compilation);
     if (comparison.isClean()) {
-      getLog().info(step.shownOutput() + " is up to date with " + step.shownFile());
+      getLog().info(step.displayOutput() + " is up to date with " + step.displayFile());
       new BaseComparison(step, Optional.ofNullable(base), new BaseCommit(variables))
           .compare(compilation);
       return;
     }
     List<Item> drift = comparison.drift();
     for (Item item : drift.subList(0, Math.min(LISTED_FILES, drift.size()))) {
-      getLog().error(step.paths().shown(item.path()) + " " + item.state().description());
+      getLog().error(step.paths().displayPath(item.path()) + " " + item.state().description());
     }
     if (drift.size() > LISTED_FILES) {
       getLog().error("… and " + (drift.size() - LISTED_FILES) + " more");
@@ -115,11 +115,12 @@ public final class CheckMojo extends AbstractClusterMojo {
     counts.forEach(
         (state, count) -> words.add(count + " " + state.name().toLowerCase(Locale.ROOT)));
     StringBuilder summary = new StringBuilder("\n%s is out of date with %s: %s"
-        .formatted(step.shownOutput(), step.shownFile(), String.join(", ", words)));
+        .formatted(step.displayOutput(), step.displayFile(), String.join(", ", words)));
     drift.stream()
         .filter(item -> !REPAIRABLE.contains(item.state()))
         .limit(LISTED_FILES)
-        .forEach(item -> summary.append("\nRemove or move " + step.paths().shown(item.path())));
+        .forEach(
+            item -> summary.append("\nRemove or move " + step.paths().displayPath(item.path())));
     if (drift.stream().anyMatch(item -> REPAIRABLE.contains(item.state()))) {
       summary.append("\nRun: ").append(step.repairCommand());
     }

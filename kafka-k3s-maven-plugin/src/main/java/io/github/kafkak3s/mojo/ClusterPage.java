@@ -29,7 +29,7 @@ record ClusterPage(BuildModule module, String page, String environment, String p
         ? CommittedManifests.find(step.outputDirectory(), step.outputName(), ignored)
         : List.of();
     if (!committed.isEmpty() || !KafkaYaml.exists(step.file())) {
-      return committed.stream().filter(CommittedManifests::isOurs).toList();
+      return committed.stream().filter(CommittedManifests::isGenerated).toList();
     }
     return step.compile("explain", ignored).map(Compilation::bundles).orElse(List.of()).stream()
         .map(bundle -> CommittedManifests.of(step.manifests(bundle)))

@@ -43,7 +43,7 @@ import org.apache.maven.project.MavenProject;
 record CompileStep(
     BuildModule module,
     Path file,
-    boolean isNamed,
+    boolean isFileConfigured,
     Path outputDirectory,
     String environment,
     CommittedBundles committed) {
@@ -69,16 +69,16 @@ record CompileStep(
    * Returns a copy that applies all plugin updates that do not restart pods. Used by goals that
    * write manifests.
    */
-  CompileStep renewing() {
+  CompileStep withPluginUpdates() {
     return new CompileStep(
-        module, file, isNamed, outputDirectory, environment, committed.renewed());
+        module, file, isFileConfigured, outputDirectory, environment, committed.renewed());
   }
 
   /** Returns a copy that uses the given log. */
   CompileStep with(Log log) {
     BuildModule other =
         new BuildModule(log, module.session(), module.project(), module.execution());
-    return new CompileStep(other, file, isNamed, outputDirectory, environment, committed);
+    return new CompileStep(other, file, isFileConfigured, outputDirectory, environment, committed);
   }
 
   Log log() {
@@ -90,7 +90,7 @@ record CompileStep(
   }
 
   /** Returns whether all environments are compiled. */
-  boolean isWhole() {
+  boolean hasAllEnvironments() {
     return environment == null;
   }
 
@@ -100,8 +100,8 @@ record CompileStep(
   }
 
   /** Returns the path of kafka.yaml as printed on the console. */
-  String shownFile() {
-    return paths().shown(file);
+  String displayFile() {
+    return paths().displayPath(file);
   }
 
   /** Returns the path of the output directory, relative to the project. */
@@ -115,8 +115,8 @@ record CompileStep(
   }
 
   /** Returns the path of the output directory as printed on the console. */
-  String shownOutput() {
-    return paths().shown(outputDirectory);
+  String displayOutput() {
+    return paths().displayPath(outputDirectory);
   }
 
   /**
@@ -125,7 +125,7 @@ record CompileStep(
    * already has manifests for it.
    */
   Optional<String> owner() {
-    if (!isNamed || file.startsWith(paths().base())) {
+    if (!isFileConfigured || file.startsWith(paths().base())) {
       return Optional.empty();
     }
     List<MavenProject> others = new ArrayList<>(module.session().getAllProjects());
@@ -136,7 +136,7 @@ record CompileStep(
         .filter(each -> each.getBasedir() != null
             && file.startsWith(each.getBasedir().toPath().toAbsolutePath().normalize()))
         .max(Comparator.comparing(each -> each.getBasedir().toPath().getNameCount()))
-        .filter(each -> module.of(each).pom().isBuilt() && module.of(each).pom().names(file))
+        .filter(each -> module.of(each).pom().isBuilt() && module.of(each).pom().readsFile(file))
         .filter(each -> !outputDirectory.startsWith(paths().base()) || !hasBundles(new Findings()))
         .map(MavenProject::getArtifactId);
   }
@@ -154,7 +154,7 @@ record CompileStep(
   /** Compares the compiled files with the files in the output directory. */
   Optional<Comparison> comparison(Compilation compilation, Findings findings) {
     GeneratedOutput files =
-        new GeneratedOutput(compilation.bundles(), compilation.images(), isWhole());
+        new GeneratedOutput(compilation.bundles(), compilation.images(), hasAllEnvironments());
     return store().compare(files, findings);
   }
 
@@ -197,7 +197,7 @@ record CompileStep(
   }
 
   /** Recompiles so that the manifests record the changes the user accepted. */
-  Compilation accepting(Map<String, String> accepted, Compilation compilation) {
+  Compilation recompileAccepting(Map<String, String> accepted, Compilation compilation) {
     return accepted.isEmpty()
         ? compilation
         : compile(committed.accepting(accepted), new Findings()).orElseThrow();
@@ -206,7 +206,7 @@ record CompileStep(
   /** Returns the {@code generate} command that writes the output of this step. */
   String repairCommand() {
     Map<String, String> options = new LinkedHashMap<>();
-    if (isNamed) {
+    if (isFileConfigured) {
       options.put("kafka-k3s.file", fileName());
     }
     if (!outputName().equals(OUTPUT_DIRECTORY)) {
@@ -240,10 +240,12 @@ record CompileStep(
    * @return the selected bundles, or empty if there are errors or the project has no kafka.yaml
    */
   Optional<Compilation> compile(String verb, Findings findings) {
-    if (!isNamed && !KafkaYaml.exists(file)) {
+    if (!isFileConfigured && !KafkaYaml.exists(file)) {
       KafkaYaml.reportMissing(module, outputName(), hasBundles(findings), findings);
       if (!findings.hasErrors()) {
-        log().info("No kafka.yaml in " + paths().shown(paths().base()) + ": nothing to " + verb);
+        log()
+            .info(
+                "No kafka.yaml in " + paths().displayPath(paths().base()) + ": nothing to " + verb);
       }
       return Optional.empty();
     }
@@ -256,9 +258,9 @@ record CompileStep(
   }
 
   /** Fails if more than one environment is selected. */
-  void requireOne(Compilation compilation) throws MojoFailureException {
+  void requireSingleEnvironment(Compilation compilation) throws MojoFailureException {
     if (compilation.bundles().size() > 1) {
-      throw new MojoFailureException(shownFile() + " has the environments "
+      throw new MojoFailureException(displayFile() + " has the environments "
           + String.join(", ", compilation.environments())
           + "; choose one with kafka-k3s.environment");
     }

@@ -65,7 +65,7 @@ record Console(BuildModule module, FindingText text) {
     List<Finding> sorted = findings.sorted();
     for (Finding finding : sorted) {
       text.lines(finding, false)
-          .forEach(line -> print(module.log(), finding.severity(), module.callable(line)));
+          .forEach(line -> print(module.log(), finding.severity(), module.qualifyCommands(line)));
     }
     if (findings.hasErrors()) {
       throw new MojoFailureException(module.paths().prefix() + subject + ": "

@@ -48,7 +48,7 @@ final class EditedManifests {
       }
       compilation.files().forEach((directory, file) -> {
         if (name.startsWith(directory + "/")) {
-          places(item, new SourceMap(file), place -> fields.add(shown(prefix, place)));
+          places(item, new SourceMap(file), place -> fields.add(formatLocation(prefix, place)));
         }
       });
     }
@@ -74,7 +74,7 @@ final class EditedManifests {
     }
   }
 
-  private static String shown(String prefix, Place place) {
+  private static String formatLocation(String prefix, Place place) {
     String field = place.pointer().replaceFirst("^/", "").replace('/', '.');
     return Texts.visible("%s (%s%s:%s)".formatted(field, prefix, place.file(), place.line()));
   }

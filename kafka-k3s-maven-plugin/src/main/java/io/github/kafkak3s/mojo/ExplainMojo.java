@@ -82,7 +82,7 @@ public final class ExplainMojo extends AbstractClusterMojo {
       BuildModule module = module().of(project);
       File output = project == module().project()
           ? outputDirectory
-          : module.pom().output(PomConfiguration.CALLED).toFile();
+          : module.pom().output(PomConfiguration.CLI_EXECUTION_ID).toFile();
       CompileStep step = new CompileStep(module, null, output, null);
       clusters.computeIfAbsent(step.outputDirectory(), path -> ClusterPage.clusters(step));
     }

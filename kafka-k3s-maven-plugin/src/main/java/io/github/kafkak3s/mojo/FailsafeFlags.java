@@ -21,7 +21,7 @@ final class FailsafeFlags {
    * Returns whether integration tests run despite {@code -DskipTests}. They do with Failsafe 3.6.0
    * and later (SUREFIRE-823). An unspecified version is assumed to be recent.
    */
-  static boolean ignoreSkipTests(MavenProject project) {
+  static boolean ignoresSkipTests(MavenProject project) {
     Plugin failsafe = project.getPlugin(FAILSAFE);
     if (failsafe == null) {
       return false;
@@ -35,14 +35,14 @@ final class FailsafeFlags {
    * Returns whether the POM overrides Failsafe's {@code argLine} without including the
    * {@code argLine} property, and does not pass this plugin's system property in another way.
    */
-  static boolean dropArguments(MavenProject project) {
+  static boolean overridesArgLine(MavenProject project) {
     Plugin failsafe = project.getPlugin(FAILSAFE);
     return failsafe != null
         && Stream.concat(Stream.of(failsafe), failsafe.getExecutions().stream())
             .map(ConfigurationContainer::getConfiguration)
             .filter(Objects::nonNull)
             .map(Object::toString)
-            .filter(text -> !text.contains(TestProperties.FIRST))
+            .filter(text -> !text.contains(TestProperties.BOOTSTRAP_SERVERS))
             .flatMap(text -> ARG_LINE.matcher(text).results())
             .anyMatch(found -> !found.group(1).contains("{" + TestProperties.ARG_LINE + "}"));
   }

@@ -63,7 +63,7 @@ public final class ForwardMojo extends AbstractClusterMojo {
     if (compilation.isEmpty()) {
       return;
     }
-    step.requireOne(compilation.get());
+    step.requireSingleEnvironment(compilation.get());
     Parameters.check(
         Parameters.isPort(forwardPort), "forward.port", forwardPort, "is not a port, like 9092");
     KafkaFile source = compilation.get().files().values().iterator().next();
@@ -82,12 +82,12 @@ public final class ForwardMojo extends AbstractClusterMojo {
         .collect(Collectors.joining(","));
     Path directory = module.executionDirectory().resolve("forward");
     try {
-      answer(kubectl.pods());
-      ForwardedClient.of(cluster, client, servers, name -> answer(kubectl.secret(name)))
+      requireOutput(kubectl.pods());
+      ForwardedClient.of(cluster, client, servers, name -> requireOutput(kubectl.secret(name)))
           .write(directory);
     } catch (IOException e) {
       throw new MojoFailureException(cluster.name() + " cannot be reached: "
-          + e.getMessage().lines().map(module::callable).collect(Collectors.joining("\n")));
+          + e.getMessage().lines().map(module::qualifyCommands).collect(Collectors.joining("\n")));
     }
     try (ForwardedPorts ports = ForwardedPorts.start(
         kafka.classPath(),
@@ -100,7 +100,9 @@ public final class ForwardMojo extends AbstractClusterMojo {
         throw new MojoFailureException("No broker of " + cluster.name() + " can be reached");
       }
       getLog().info("Bootstrap address: " + servers);
-      getLog().info("For clients: " + module.paths().shown(directory.resolve("client.properties")));
+      getLog()
+          .info(
+              "For clients: " + module.paths().displayPath(directory.resolve("client.properties")));
       Foreground.await(module, ports::isRunning);
     } catch (IOException e) {
       throw new MojoExecutionException("Ports cannot be forwarded: " + e.getMessage(), e);
@@ -109,7 +111,7 @@ public final class ForwardMojo extends AbstractClusterMojo {
     }
   }
 
-  private static String answer(QueryResult result) throws IOException {
+  private static String requireOutput(QueryResult result) throws IOException {
     if (!result.error().isEmpty()) {
       String help = ClusterUnreachableException.of(result).help();
       throw new IOException(result.lastError() + (help.isEmpty() ? "" : "\n  help: " + help));
@@ -125,7 +127,7 @@ public final class ForwardMojo extends AbstractClusterMojo {
       return Optional.empty();
     }
     List<String> users =
-        cluster.security().orElseThrow().present().stream().map(User::name).toList();
+        cluster.security().orElseThrow().presentUsers().stream().map(User::name).toList();
     if (user != null) {
       Parameters.checkNames("user", List.of(user), users);
       return Optional.of(user);

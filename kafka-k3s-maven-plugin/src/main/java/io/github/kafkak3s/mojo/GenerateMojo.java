@@ -65,7 +65,7 @@ public final class GenerateMojo extends AbstractClusterMojo {
       if (call.isPresent() && call.get().print()) {
         return;
       }
-      CompileStep renewing = call.map(RepeatedCall::recording).orElse(step).renewing();
+      CompileStep renewing = call.map(RepeatedCall::recording).orElse(step).withPluginUpdates();
       Optional<Compilation> compilation = renewing.run("generate");
       if (compilation.isPresent() && !write(renewing, compilation.get(), accepted)) {
         call.ifPresent(RepeatedCall::remember);
@@ -80,17 +80,17 @@ public final class GenerateMojo extends AbstractClusterMojo {
     // Run only the rules that can report errors, unless kafka.yaml raises other rules to errors. An
     // unused suppression is only a warning.
     boolean raises = compilation.files().values().stream()
-        .anyMatch(file -> LintContexts.settings(file.spec()).raises());
+        .anyMatch(file -> LintContexts.settings(file.spec()).raisesAnyRuleToError());
     BundleLint lint = new BundleLint(
-        LintOptions.OF_GENERATE,
-        raises ? ListedRule.all() : ListedRule.refusing(),
+        LintOptions.FOR_GENERATE,
+        raises ? ListedRule.all() : ListedRule.errorRules(),
         Baseline.none(),
         false);
     LintSettings settings = lint.lint(step.fileName(), step.outputName(), compilation, Map.of());
     LintReport errors = (raises ? lint.run().finish(settings) : lint.run().finishPart()).errors();
     if (errors.total() > 0) {
-      new LintOutput(step.module(), LintOptions.OF_GENERATE, lint.texts())
-          .print(errors, errors, step.shownFile() + ": nothing was written", true);
+      new LintOutput(step.module(), LintOptions.FOR_GENERATE, lint.texts())
+          .print(errors, errors, step.displayFile() + ": nothing was written", true);
     }
   }
 
@@ -105,12 +105,12 @@ public final class GenerateMojo extends AbstractClusterMojo {
     } catch (MojoFailureException e) {
       // The user needs the manual steps to decide whether to accept a breaking change.
       output.printSteps(false);
-      throw new MojoFailureException(e.getMessage() + output.neverApplied(transitions), e);
+      throw new MojoFailureException(e.getMessage() + output.undeployedClusterHint(transitions), e);
     }
     if (changes.accepted().isEmpty()) {
-      output.acceptsNothing(accepted).ifPresent(getLog()::warn);
+      output.unusedAcceptWarning(accepted).ifPresent(getLog()::warn);
     }
-    Compilation compilation = step.accepting(changes.accepted(), compiled);
+    Compilation compilation = step.recompileAccepting(changes.accepted(), compiled);
     if (!skipLint) {
       lint(step, compilation);
     }

@@ -27,12 +27,12 @@ record GenerateOutput(CompileStep step, Compilation compilation, BundleChanges c
   private static final List<String> REMOVALS = List.of("KK9504", "KK9505");
 
   /** Not logged if kafka.yaml explicitly sets the field to false. */
-  private static final String UNPROTECTED =
+  private static final String NO_ADMISSION_POLICY_HINT =
       "%s has no admission policy: kubectl delete -k, or a deleted namespace, deletes all records without confirmation. Set validatingAdmissionPolicy: true in %s (docs/protection.md)";
 
-  private static final String PRUNED =
+  private static final String PRUNE_HINT =
       "%s: Argo CD and Flux prune what this change removes; after kubectl apply and its rollout, run: %s";
-  private static final String ACCEPTS_NOTHING =
+  private static final String UNUSED_ACCEPT_WARNING =
       "kafka-k3s.accept=%1$s accepts nothing: %2$s has no such change since the last commit. If the API server rejected one that is committed, run: git restore --source=%3$s^ %2$s && %4$s -Dkafka-k3s.accept=%1$s";
 
   /** Prints a summary of the written files, related notices, and the manual steps. */
@@ -40,8 +40,8 @@ record GenerateOutput(CompileStep step, Compilation compilation, BundleChanges c
     Log log = step.log();
     log.info("Generated %s from %s: %s written, %s unchanged, %s removed"
         .formatted(
-            step.shownOutput(),
-            step.shownFile(),
+            step.displayOutput(),
+            step.displayFile(),
             done.written().size(),
             done.unchanged(),
             done.removed().size()));
@@ -50,14 +50,15 @@ record GenerateOutput(CompileStep step, Compilation compilation, BundleChanges c
       hasNew |= item.state() == FileState.MISSING;
       if (item.state() == FileState.GONE) {
         log.warn("%s %s: delete it, or set outputDirectory if another file generates it"
-            .formatted(step.paths().shown(item.path()), item.state().description()));
+            .formatted(step.paths().displayPath(item.path()), item.state().description()));
       }
     }
     compilation.notes().forEach(log::info);
     for (String directory : changes.added()) {
       KafkaSpec spec = compilation.files().get(directory).spec();
       if (!spec.get(KafkaSpec.ADMISSION_POLICY).written()) {
-        log.info(UNPROTECTED.formatted(shown(directory), step.shownFile()));
+        log.info(
+            NO_ADMISSION_POLICY_HINT.formatted(displayDirectory(directory), step.displayFile()));
       }
     }
     compilation.overlaps().forEach((directories, line) -> {
@@ -68,17 +69,18 @@ record GenerateOutput(CompileStep step, Compilation compilation, BundleChanges c
     });
     changes
         .deletions()
-        .forEach((directory, command) -> log.info(PRUNED.formatted(shown(directory), command)));
+        .forEach((directory, command) ->
+            log.info(PRUNE_HINT.formatted(displayDirectory(directory), command)));
     printSteps(true);
     if (hasNew && GitCheckout.isWorkingTree(step.outputDirectory())) {
       log.info("Before git commit, add the new files: git add "
-          + RepairCommand.quoted(step.shownOutput()));
+          + RepairCommand.quoted(step.displayOutput()));
     }
   }
 
   /** Returns a bundle's directory as printed on the console. */
-  private String shown(String directory) {
-    return step.shownOutput() + "/" + directory;
+  private String displayDirectory(String directory) {
+    return step.displayOutput() + "/" + directory;
   }
 
   private boolean isWritten(String directory, WriteResult done) {
@@ -90,13 +92,13 @@ record GenerateOutput(CompileStep step, Compilation compilation, BundleChanges c
    * Returns advice on breaking changes for a cluster that has not been deployed yet, which is
    * common in new projects.
    */
-  String neverApplied(Findings transitions) {
+  String undeployedClusterHint(Findings transitions) {
     String output = step.outputName() + "/";
     String directories = transitions.sorted().stream()
         .filter(finding -> finding.severity() == Severity.ERROR)
         .map(finding -> finding.place().file())
         .filter(file -> file.startsWith(output))
-        .map(file -> shown(file.substring(output.length()).split("/")[0]))
+        .map(file -> displayDirectory(file.substring(output.length()).split("/")[0]))
         .distinct()
         .collect(Collectors.joining(" and "));
     return directories.isEmpty()
@@ -111,13 +113,14 @@ record GenerateOutput(CompileStep step, Compilation compilation, BundleChanges c
    * nodes. If the API server rejected an already committed removal, it must be accepted relative to
    * the previous commit. Returns empty if there is no admission policy.
    */
-  Optional<String> acceptsNothing(Set<String> accepted) {
+  Optional<String> unusedAcceptWarning(Set<String> accepted) {
     String rules = REMOVALS.stream().filter(accepted::contains).collect(Collectors.joining(","));
-    String output = RepairCommand.quoted(step.shownOutput());
+    String output = RepairCommand.quoted(step.displayOutput());
     return rules.isEmpty()
         ? Optional.empty()
         : GitCheckout.lastChange(step.outputDirectory(), "kafka-k3s/pods")
-            .map(commit -> ACCEPTS_NOTHING.formatted(rules, output, commit, step.repairCommand()));
+            .map(commit ->
+                UNUSED_ACCEPT_WARNING.formatted(rules, output, commit, step.repairCommand()));
   }
 
   /**
@@ -133,9 +136,9 @@ record GenerateOutput(CompileStep step, Compilation compilation, BundleChanges c
           .toList();
       steps.stream()
           .filter(each -> isWritten && each.rule().severity() == Severity.INFO)
-          .forEach(each -> log.info(shown(directory) + ": " + each.what()));
+          .forEach(each -> log.info(displayDirectory(directory) + ": " + each.what()));
       if (!left.isEmpty()) {
-        log.warn(heading(shown(directory), isWritten));
+        log.warn(heading(displayDirectory(directory), isWritten));
       }
       for (ManualStep each : left) {
         if (each.needsOtherSecrets()) {
@@ -156,7 +159,7 @@ record GenerateOutput(CompileStep step, Compilation compilation, BundleChanges c
    * Returns empty if they already exist locally.
    */
   private Optional<String> fetchCommand(String directory) {
-    File named = step.module().directoryOfSecrets();
+    File named = step.module().secretsDirectory();
     return compilation.bundles().stream()
         .filter(bundle -> bundle.directory().equals(directory))
         .flatMap(bundle -> LocalSecrets.of(step, compilation, bundle, named).stream())

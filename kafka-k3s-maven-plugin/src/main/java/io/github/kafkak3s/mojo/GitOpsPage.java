@@ -104,11 +104,11 @@ record GitOpsPage(GitCheckout checkout, List<Cluster> clusters) {
   String fill(String page) {
     return BLOCK
         .matcher(page)
-        .replaceAll(
-            block -> Matcher.quoteReplacement("```yaml\n" + repeated(block.group(1)) + "```\n"));
+        .replaceAll(block ->
+            Matcher.quoteReplacement("```yaml\n" + repeatPerCluster(block.group(1)) + "```\n"));
   }
 
-  private String repeated(String block) {
+  private String repeatPerCluster(String block) {
     String text = block
         .replace(EXAMPLE, quoted(checkout.url()))
         .replace("targetRevision: main", "targetRevision: " + quoted(checkout.branch()))

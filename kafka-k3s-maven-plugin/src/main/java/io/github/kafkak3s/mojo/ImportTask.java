@@ -46,11 +46,11 @@ final class ImportTask {
    * @param name the cluster name, or null if there is only one cluster
    */
   String text(Path manifests, String name) throws MojoFailureException {
-    Found found = read(manifests);
+    ReadResult found = read(manifests);
     ForeignCluster cluster = choose(found, manifests, name);
-    found.faults().forEach(fault -> log.warn("Not read: " + fault));
+    found.errors().forEach(fault -> log.warn("Not read: " + fault));
     String text = text(cluster, manifests);
-    judge().apply(text).stream()
+    linter().apply(text).stream()
         .filter(finding -> finding.severity() == Severity.ERROR)
         .forEach(finding -> log.warn("Fix manually: " + finding));
     return text;
@@ -62,20 +62,21 @@ final class ImportTask {
    * @param clusters the Kafka clusters, in order
    * @param faults the findings about unreadable input
    */
-  record Found(List<ForeignCluster> clusters, List<Finding> faults) {}
+  record ReadResult(List<ForeignCluster> clusters, List<Finding> errors) {}
 
   /** Reads the manifests at or below a directory. */
-  Found read(Path manifests) {
+  ReadResult read(Path manifests) {
     Findings faults = new Findings();
     List<ForeignCluster> clusters = new ArrayList<>();
     for (ManifestSet set : Manifests.read(manifests, paths.name(manifests), faults)) {
       for (ForeignCluster cluster :
           ClusterImport.clusters(ManifestModel.of(set, LintContext.NONE, catalogues))) {
         // Overlays share the resource of their base, so identify them by directory.
-        clusters.add(set.kustomizations().isEmpty() ? cluster : cluster.in(set.directory()));
+        clusters.add(
+            set.kustomizations().isEmpty() ? cluster : cluster.withLocation(set.directory()));
       }
     }
-    return new Found(clusters, faults.sorted());
+    return new ReadResult(clusters, faults.sorted());
   }
 
   /**
@@ -83,7 +84,7 @@ final class ImportTask {
    *
    * @param name {@code name} or {@code namespace/name}, or null if there is only one cluster
    */
-  private ForeignCluster choose(Found found, Path manifests, String name)
+  private ForeignCluster choose(ReadResult found, Path manifests, String name)
       throws MojoFailureException {
     List<ForeignCluster> named = found.clusters().stream()
         .filter(cluster ->
@@ -92,14 +93,14 @@ final class ImportTask {
     if (named.size() == 1) {
       return named.get(0);
     }
-    if (found.clusters().isEmpty() && !found.faults().isEmpty()) {
-      throw new MojoFailureException(found.faults().stream()
+    if (found.clusters().isEmpty() && !found.errors().isEmpty()) {
+      throw new MojoFailureException(found.errors().stream()
           .map(Finding::toString)
           .collect(Collectors.joining(
               "\n", "kafka-k3s.manifests: no Kafka was found, and this could not be read:\n", "")));
     }
     if (found.clusters().isEmpty()) {
-      throw new MojoFailureException("kafka-k3s.manifests: " + paths.shown(manifests)
+      throw new MojoFailureException("kafka-k3s.manifests: " + paths.displayPath(manifests)
           + " has neither a pod that runs Kafka nor a Kafka resource of Strimzi with its node pools."
           + " Convert charts (helm template) and compose files (kompose convert) first, and set"
           + " replicas: 0 back to its original value");
@@ -133,16 +134,16 @@ final class ImportTask {
     List<String> head = List.of(
         "yaml-language-server: $schema=" + LanguageSchema.FILE_NAME,
         "Made of " + paths.name(manifests) + how);
-    return new ClusterImport(judge(), this::compiled).text(cluster, head);
+    return new ClusterImport(linter(), this::compiled).text(cluster, head);
   }
 
   /**
    * Returns a function that compiles and lints the given text as if it were the target kafka.yaml.
    */
-  Function<String, List<Finding>> judge() {
+  Function<String, List<Finding>> linter() {
     LintOptions options =
         LintOptions.withoutReports(Optional.empty(), Optional.empty(), Optional.empty());
-    return FixTask.judge(paths, options, file, CompileStep.OUTPUT_DIRECTORY)
+    return FixTask.linter(paths, options, file, CompileStep.OUTPUT_DIRECTORY)
         .andThen(LintOutcome::findings);
   }
 

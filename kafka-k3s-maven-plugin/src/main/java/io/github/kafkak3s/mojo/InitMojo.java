@@ -61,7 +61,7 @@ public final class InitMojo extends AbstractGoalMojo {
     Path target = file.toPath().toAbsolutePath().normalize();
     if (KafkaYaml.exists(target)) {
       throw new MojoFailureException(
-          paths.shown(target) + " already exists; init overwrites nothing");
+          paths.displayPath(target) + " already exists; init overwrites nothing");
     }
     String text = manifests == null
         ? StarterFile.text(
@@ -79,11 +79,12 @@ public final class InitMojo extends AbstractGoalMojo {
       // Write kafka.yaml last, so that its presence means init completed.
       write(target, text);
       getLog()
-          .info("Wrote " + paths.shown(target) + (newSchema ? " and " + paths.shown(schema) : ""));
+          .info("Wrote " + paths.displayPath(target)
+              + (newSchema ? " and " + paths.displayPath(schema) : ""));
     } catch (FileAlreadyExistsException e) {
       throw new MojoFailureException(e.getFile() + " already exists; init overwrites nothing", e);
     } catch (IOException e) {
-      throw new MojoExecutionException("Cannot write " + paths.shown(target) + ": " + e, e);
+      throw new MojoExecutionException("Cannot write " + paths.displayPath(target) + ": " + e, e);
     }
     nextSteps(paths.name(target)).lines().forEach(getLog()::info);
   }
@@ -92,14 +93,14 @@ public final class InitMojo extends AbstractGoalMojo {
     if (name != null) {
       String fault = "is not a valid name: use at most 40 lower-case letters, digits and hyphens,"
           + " starting with a letter; reserved are " + String.join(", ", StarterFile.RESERVED);
-      Parameters.check(StarterFile.isUsable(name), "name", name, fault);
+      Parameters.check(StarterFile.isValidName(name), "name", name, fault);
       return name;
     }
     MavenProject project = module().project();
     String proposal = project.getFile() != null
         ? project.getArtifactId()
         : Objects.toString(base.getFileName(), "");
-    return StarterFile.isUsable(proposal) ? proposal : StarterFile.DEFAULT_NAME;
+    return StarterFile.isValidName(proposal) ? proposal : StarterFile.DEFAULT_NAME;
   }
 
   /** Creates the file atomically, and fails if it already exists. */

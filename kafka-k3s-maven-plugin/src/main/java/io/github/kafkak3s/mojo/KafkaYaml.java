@@ -45,8 +45,8 @@ final class KafkaYaml {
           "there is no such file, but " + outputName + " has manifests generated from it",
           "restore it, set kafka-k3s.file to its new path, or delete " + outputName);
     } else if (module.session().getProjects().indexOf(module.project()) <= 0
-        && isWhole(module)
-        && module.session().getAllProjects().stream().noneMatch(KafkaYaml::isIn)) {
+        && buildsAllModules(module)
+        && module.session().getAllProjects().stream().noneMatch(KafkaYaml::hasKafkaYaml)) {
       findings.add(
           InputRules.UNREADABLE_INPUT,
           place,
@@ -59,9 +59,9 @@ final class KafkaYaml {
    * Returns whether the build includes all modules. If a module is built alone, another module may
    * have the kafka.yaml.
    */
-  private static boolean isWhole(BuildModule module) {
+  private static boolean buildsAllModules(BuildModule module) {
     List<MavenProject> projects = module.session().getAllProjects();
-    return module.isCalled()
+    return module.isCommandLineInvocation()
         || projects.stream()
             .map(MavenProject::getParent)
             .noneMatch(parent -> parent != null
@@ -69,12 +69,12 @@ final class KafkaYaml {
                 && projects.stream().noneMatch(p -> parent.getBasedir().equals(p.getBasedir())));
   }
 
-  private static boolean isIn(MavenProject project) {
+  private static boolean hasKafkaYaml(MavenProject project) {
     return project.getBasedir() != null && exists(project.getBasedir().toPath().resolve(NAME))
-        || namesFile(project);
+        || configuresFile(project);
   }
 
-  private static boolean namesFile(MavenProject project) {
+  private static boolean configuresFile(MavenProject project) {
     Plugin plugin = project.getPlugin("io.github.kafkak3s:kafka-k3s-maven-plugin");
     return plugin != null
         && Stream.concat(Stream.of(plugin), plugin.getExecutions().stream())

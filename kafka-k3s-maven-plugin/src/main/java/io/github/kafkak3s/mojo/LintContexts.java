@@ -37,7 +37,7 @@ import java.util.Set;
 /** Derives the lint context, settings and source locations from kafka.yaml. */
 final class LintContexts {
   private static final String MANAGED_BY = "app.kubernetes.io/managed-by";
-  private static final String OURS = "kafka-k3s";
+  private static final String PLUGIN_NAME = "kafka-k3s";
 
   private LintContexts() {}
 
@@ -99,7 +99,7 @@ final class LintContexts {
 
   private static List<KubernetesNode> hosts(TargetSpec.Nodes nodes) {
     return nodes.listed().isEmpty()
-        ? LintContext.counted(nodes.servers(), nodes.agents())
+        ? LintContext.placeholderNodes(nodes.servers(), nodes.agents())
         : nodes.listed().stream().map(host -> host(host.value())).toList();
   }
 
@@ -163,7 +163,7 @@ final class LintContexts {
         return Optional.of(
             new Origin.Source(new Place(source, line, place.column(), place.pointer()), false));
       }
-      if (!OURS.equals(object.labels().get(MANAGED_BY))) {
+      if (!PLUGIN_NAME.equals(object.labels().get(MANAGED_BY))) {
         return Optional.empty();
       }
       SourceMap.Value written =

@@ -93,14 +93,14 @@ public final class LintMojo extends AbstractLintMojo {
   private void lintKafkaYaml(BuildModule module)
       throws MojoExecutionException, MojoFailureException {
     CompileStep step = step(module, outputDirectory);
-    if (isOfAnother(step)) {
+    if (belongsToOtherModule(step)) {
       return;
     }
     LintOptions options = options(module);
     if (fix) {
       new FixTask(step, options).run();
     }
-    Optional<RepeatedCall> call = repeated(step, options);
+    Optional<RepeatedCall> call = cachedCall(step, options);
     if (call.isPresent() && call.get().print()) {
       return;
     }
@@ -112,7 +112,7 @@ public final class LintMojo extends AbstractLintMojo {
    * Returns the cache entry for this run. Returns empty if the run edits files other than reports
    * or prints GitHub annotations.
    */
-  private Optional<RepeatedCall> repeated(CompileStep step, LintOptions options) {
+  private Optional<RepeatedCall> cachedCall(CompileStep step, LintOptions options) {
     if (fix || updateBaseline || "true".equals(System.getenv("GITHUB_ACTIONS"))) {
       return Optional.empty();
     }
@@ -120,7 +120,7 @@ public final class LintMojo extends AbstractLintMojo {
       String known = options.baseline().isPresent()
           ? Files.readString(options.baseline().get(), StandardCharsets.ISO_8859_1)
           : "";
-      return RepeatedCall.of(step, List.of(options, known), () -> states(options));
+      return RepeatedCall.of(step, List.of(options, known), () -> reportStamps(options));
     } catch (IOException e) {
       // The uncached lint run reports this error.
       return Optional.empty();
@@ -128,7 +128,7 @@ public final class LintMojo extends AbstractLintMojo {
   }
 
   /** Returns the sizes and modification times of the reports, to detect changes to them. */
-  private static String states(LintOptions options) {
+  private static String reportStamps(LintOptions options) {
     StringBuilder text = new StringBuilder();
     for (ReportFormat format : options.formats()) {
       File report = options.reports().resolve(format.fileName()).toFile();
@@ -144,7 +144,7 @@ public final class LintMojo extends AbstractLintMojo {
     if (compilation.isPresent()) {
       new LintTask(step.module(), options, false).lintCommitted(step, compilation.get(), findings);
     } else if (findings.hasErrors()) {
-      new LintTask(step.module(), options, false).refuse(step, findings);
+      new LintTask(step.module(), options, false).reportCompileErrors(step, findings);
     }
   }
 

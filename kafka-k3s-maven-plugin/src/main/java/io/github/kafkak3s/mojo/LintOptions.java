@@ -40,7 +40,7 @@ record LintOptions(
   }
 
   /** The options for the lint run in {@code generate}: fail on errors and write no reports. */
-  static final LintOptions OF_GENERATE =
+  static final LintOptions FOR_GENERATE =
       withoutReports(Optional.empty(), Optional.of(Optional.of(Severity.ERROR)), Optional.empty());
 
   /** Returns options that write no reports. */

@@ -64,26 +64,32 @@ record LintOutput(BuildModule module, LintOptions options, Map<String, String> t
     Log log = module.log();
     ProjectPaths paths = module.paths();
     LintConsole console = new LintConsole(
-        shown, paths.prefix(), this::text, options.details(), module.repeated("lint", "details"));
+        shown,
+        paths.prefix(),
+        this::text,
+        options.details(),
+        module.rerunCommand("lint", "details"));
     console
         .lines()
-        .forEach(line -> Console.print(log, line.severity(), module.callable(line.text())));
+        .forEach(line -> Console.print(log, line.severity(), module.qualifyCommands(line.text())));
     if ("true".equals(System.getenv("GITHUB_ACTIONS"))) {
       // GitHub only recognizes commands on lines without a log prefix.
       GitHubCommands.lines(shown, tool()).forEach(Console.stdout()::println);
     }
     Optional<String> explanation = Console.explanation(console.first().stream(), module);
-    if (!report.isFailure() && module.isCalled()) {
+    if (!report.isFailure() && module.isCommandLineInvocation()) {
       explanation.ifPresent(log::info);
     }
     if (report.proofs().size() <= MAX_PROOFS) {
       printProofs(report.proofs(), paths.prefix(), log);
     } else if (options.formats().contains(ReportFormat.JSON)) {
       Path json = options.reports().resolve(ReportFormat.JSON.fileName());
-      log.info("What each cluster survives is in " + paths.shown(json));
+      log.info("What each cluster survives is in " + paths.displayPath(json));
     }
     String summary = subject + ": " + report.summary()
-        + (options.formats().isEmpty() ? "" : "; reports in " + paths.shown(options.reports()));
+        + (options.formats().isEmpty()
+            ? ""
+            : "; reports in " + paths.displayPath(options.reports()));
     if (!report.isFailure()) {
       log.info(summary);
       return;

@@ -55,17 +55,17 @@ final class LintTask {
     ProjectPaths paths = module.paths();
     Path file = options.baseline().get();
     if (!Files.exists(file)) {
-      throw new MojoFailureException("kafka-k3s.baseline: " + paths.shown(file)
+      throw new MojoFailureException("kafka-k3s.baseline: " + paths.displayPath(file)
           + " does not exist; create it with -Dkafka-k3s.updateBaseline");
     }
-    return Baseline.parse(paths.name(file), read(file), nameFrom(file));
+    return Baseline.parse(paths.name(file), read(file), baselineKey(file));
   }
 
   /**
    * Returns this run's key in a shared baseline: the module's path relative to the baseline file,
    * followed by the lint subject.
    */
-  private String nameFrom(Path file) {
+  private String baselineKey(Path file) {
     Path directory = file.toAbsolutePath().normalize().getParent();
     String module = ProjectPaths.relative(directory, this.module.paths().base());
     String name = (module.isEmpty() ? "." : module) + "/";
@@ -88,20 +88,21 @@ final class LintTask {
         ManifestSource.find(directory, paths.name(directory), unreadable);
     if (sources.isEmpty() && unreadable.sorted().isEmpty()) {
       throw new MojoFailureException(
-          "kafka-k3s.manifests: there are no manifests in " + paths.shown(directory));
+          "kafka-k3s.manifests: there are no manifests in " + paths.displayPath(directory));
     }
     LintSettings settings = lint.lint(sources);
     lint.add(unreadable.sorted(), settings);
-    finish(settings, paths.shown(directory), true);
+    finish(settings, paths.displayPath(directory), true);
   }
 
   /** Reports why a kafka.yaml does not compile, and fails. */
-  void refuse(CompileStep step, Findings said) throws MojoExecutionException, MojoFailureException {
+  void reportCompileErrors(CompileStep step, Findings said)
+      throws MojoExecutionException, MojoFailureException {
     lint.add(said.sorted(), LintSettings.DEFAULT);
     LintReport report = lint.run().finishPart();
     LintOutput output = new LintOutput(module, options, lint.texts());
     output.write(report);
-    output.print(report, report, step.shownFile(), false);
+    output.print(report, report, step.displayFile(), false);
   }
 
   /**
@@ -138,14 +139,14 @@ final class LintTask {
           .at(file, files);
       lint.add(List.of(stale), settings);
     }
-    finish(settings, step.shownFile(), step.isWhole());
+    finish(settings, step.displayFile(), step.hasAllEnvironments());
   }
 
   /** Lints the manifests compiled from a kafka.yaml, ignoring the committed manifests. */
   void lintUncommitted(CompileStep step, Compilation compilation)
       throws MojoExecutionException, MojoFailureException {
     LintSettings settings = lint.lint(step.fileName(), step.outputName(), compilation, Map.of());
-    finish(settings, step.shownFile(), step.isWhole());
+    finish(settings, step.displayFile(), step.hasAllEnvironments());
   }
 
   private void finish(LintSettings settings, String subject, boolean isWhole)
@@ -155,9 +156,9 @@ final class LintTask {
       // Several modules of a parallel build may share the baseline file.
       synchronized (module.session().getRequest()) {
         String before = Files.exists(file) ? read(file) : "";
-        write(file, lint.run().baselineText(before, nameFrom(file)), "");
+        write(file, lint.run().baselineText(before, baselineKey(file)), "");
       }
-      module.log().info("Wrote " + module.paths().shown(file));
+      module.log().info("Wrote " + module.paths().displayPath(file));
       return;
     }
     LintReport report = isWhole ? lint.run().finish(settings) : lint.run().finishPart();

@@ -95,7 +95,7 @@ final class LocalBrokers implements AutoCloseable {
                 + logOf(waiting.get(0)));
       }
       Thread.sleep(START_POLL_MILLIS);
-      supervisor.look();
+      supervisor.poll();
     }
   }
 
@@ -131,7 +131,7 @@ final class LocalBrokers implements AutoCloseable {
         if (cluster.isClosed()) {
           return;
         }
-        lookAtPods();
+        checkPods();
         files.writePods();
         Thread.sleep(POLL_MILLIS);
       }
@@ -150,9 +150,9 @@ final class LocalBrokers implements AutoCloseable {
     cluster.close();
   }
 
-  private void lookAtPods() throws InterruptedException {
+  private void checkPods() throws InterruptedException {
     try {
-      List<PodHandle> failed = restarts ? supervisor.tend() : supervisor.look();
+      List<PodHandle> failed = restarts ? supervisor.restartAndPoll() : supervisor.poll();
       if (!cluster.isClosed()) {
         failed.forEach(pod -> log.warn(failure(pod) + (restarts ? "; restarting it" : "")));
       }

@@ -70,7 +70,7 @@ record LocalSecrets(BuildModule module, Cluster cluster, Path path, CommittedAut
 
   /** Returns the directory as printed on the console. */
   String displayName() {
-    return module.paths().shown(path);
+    return module.paths().displayPath(path);
   }
 
   /**

@@ -45,7 +45,7 @@ final class ManifestClusters {
       ProjectPaths paths, Path directory, Optional<List<KubernetesNode>> hosts) {
     OptionCatalogues catalogues = new OptionCatalogues();
     LintContext context = hosts.map(LintContext.NONE::withNodes).orElse(LintContext.NONE);
-    ManifestClusters found = new ManifestClusters(paths.shown(directory));
+    ManifestClusters found = new ManifestClusters(paths.displayPath(directory));
     Findings said = new Findings();
     for (ManifestSource source : ManifestSource.find(directory, paths.name(directory), said)) {
       found.files += source.files().size();
@@ -60,7 +60,7 @@ final class ManifestClusters {
       throws MojoFailureException {
     ManifestClusters found = of(module.paths(), directory, hosts);
     if (found.clusters().isEmpty()) {
-      throw new MojoFailureException("kafka-k3s.manifests: " + found.none());
+      throw new MojoFailureException("kafka-k3s.manifests: " + found.noClusterMessage());
     }
     return found;
   }
@@ -100,30 +100,31 @@ final class ManifestClusters {
   }
 
   /** Returns a message that lists the directories without a Kafka cluster, if there are any. */
-  Optional<String> passedOver() {
+  Optional<String> skippedDirectoriesMessage() {
     return others.isEmpty()
         ? Optional.empty()
-        : Optional.of("Not rehearsed, because no pod there runs Kafka: " + few(others, ", "));
+        : Optional.of(
+            "Not rehearsed, because no pod there runs Kafka: " + joinTruncated(others, ", "));
   }
 
   /**
    * Returns the error message for finding no cluster. It lists the workloads found and explains how
    * Kafka pods are detected.
    */
-  String none() {
+  String noClusterMessage() {
     if (files == 0) {
       return subject + " has no manifests: no file in it is named *.yaml, *.yml or *.json";
     }
     return subject + " has no pod that runs Kafka, in " + files
         + (files == 1 ? " file" : " files")
-        + (lines.isEmpty() ? " without any workload" : ":\n  " + few(lines, "\n  "))
+        + (lines.isEmpty() ? " without any workload" : ":\n  " + joinTruncated(lines, "\n  "))
         + "\nNothing was started. A pod counts as Kafka if its image is apache/kafka,"
         + " confluentinc/cp-kafka or bitnami/kafka, or if a command or script in the manifests calls"
         + " kafka-server-start.sh. Render charts first (helm template); pods that an operator"
         + " creates are not in the manifests.";
   }
 
-  private static String few(List<String> texts, String between) {
+  private static String joinTruncated(List<String> texts, String between) {
     List<String> shown = texts.stream().limit(MAX_LINES).map(Texts::visible).toList();
     int more = texts.size() - shown.size();
     return String.join(between, shown) + (more > 0 ? between + "and " + more + " more" : "");

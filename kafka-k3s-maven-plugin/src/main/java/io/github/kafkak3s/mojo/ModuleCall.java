@@ -22,8 +22,9 @@ record ModuleCall(MavenProject project, String executionId) {
     List<MavenProject> modules = called.session().getProjects();
     List<MavenProject> some = modules.stream()
         .filter(each -> file != null
-            ? isIn(each, file)
-            : id.equals(PomConfiguration.CALLED) || called.of(each).pom().has(id))
+            ? containsFile(each, file)
+            : id.equals(PomConfiguration.CLI_EXECUTION_ID)
+                || called.of(each).pom().hasExecution(id))
         .toList();
     if (some.isEmpty() && (file != null || modules.isEmpty())) {
       // This invocation reports that the file does not exist.
@@ -31,7 +32,7 @@ record ModuleCall(MavenProject project, String executionId) {
     }
     List<ModuleCall> calls = new ArrayList<>();
     for (MavenProject each : some.isEmpty() ? modules : some) {
-      List<String> ids = file == null && id.equals(PomConfiguration.CALLED)
+      List<String> ids = file == null && id.equals(PomConfiguration.CLI_EXECUTION_ID)
           ? called.of(each).pom().executionsByCluster()
           : List.of(id);
       ids.forEach(execution -> calls.add(new ModuleCall(each, execution)));
@@ -40,14 +41,14 @@ record ModuleCall(MavenProject project, String executionId) {
   }
 
   /** Returns whether a module contains the file. An absolute path is not resolved per module. */
-  private static boolean isIn(MavenProject module, String file) {
+  private static boolean containsFile(MavenProject module, String file) {
     return module.getBasedir() != null
         && !Path.of(file).isAbsolute()
         && KafkaYaml.exists(module.getBasedir().toPath().resolve(file));
   }
 
   /** Returns whether this is the invocation that Maven itself has already configured. */
-  boolean isMade(BuildModule called) {
+  boolean isCurrentInvocation(BuildModule called) {
     return project == called.project() && executionId.equals(called.execution().getExecutionId());
   }
 }

@@ -23,12 +23,12 @@ import org.codehaus.plexus.util.xml.Xpp3Dom;
  */
 record PomConfiguration(MavenProject project, String pluginKey) {
   /** The execution id of a goal that is run from the command line without an explicit id. */
-  static final String CALLED = "default-cli";
+  static final String CLI_EXECUTION_ID = "default-cli";
 
   /**
    * The goals that keep manifests up to date. Each of their executions may have its own cluster.
    */
-  private static final List<String> KEEPING = List.of("check", "generate", "lint");
+  private static final List<String> MANIFEST_GOALS = List.of("check", "generate", "lint");
 
   /** Returns the plugin from the build section, or else from {@code pluginManagement}. */
   private Optional<Plugin> plugin() {
@@ -55,14 +55,15 @@ record PomConfiguration(MavenProject project, String pluginKey) {
   }
 
   /** Returns whether the POM has an execution with the given id. */
-  boolean has(String executionId) {
+  boolean hasExecution(String executionId) {
     return execution(executionId).isPresent();
   }
 
-  private Optional<Xpp3Dom> written(String executionId) {
+  private Optional<Xpp3Dom> configuration(String executionId) {
     Object configuration = execution(executionId)
         .map(PluginExecution::getConfiguration)
-        .or(() -> has(executionId) ? Optional.empty() : plugin().map(Plugin::getConfiguration))
+        .or(() ->
+            hasExecution(executionId) ? Optional.empty() : plugin().map(Plugin::getConfiguration))
         .orElse(null);
     return configuration instanceof Xpp3Dom dom ? Optional.of(dom) : Optional.empty();
   }
@@ -74,29 +75,29 @@ record PomConfiguration(MavenProject project, String pluginKey) {
    */
   List<String> executionsByCluster() {
     List<PluginExecution> keeping = plugin().map(Plugin::getExecutions).orElse(List.of()).stream()
-        .filter(each -> each.getGoals().stream().anyMatch(KEEPING::contains))
+        .filter(each -> each.getGoals().stream().anyMatch(MANIFEST_GOALS::contains))
         .toList();
-    if (keeping.isEmpty() || has(CALLED)) {
-      return List.of(CALLED);
+    if (keeping.isEmpty() || hasExecution(CLI_EXECUTION_ID)) {
+      return List.of(CLI_EXECUTION_ID);
     }
-    List<Path> called = cluster(CALLED);
+    List<Path> called = cluster(CLI_EXECUTION_ID);
     Map<List<Path>, String> ids = new LinkedHashMap<>();
     for (PluginExecution each : keeping) {
       List<Path> cluster = cluster(each.getId());
-      ids.putIfAbsent(cluster, cluster.equals(called) ? CALLED : each.getId());
+      ids.putIfAbsent(cluster, cluster.equals(called) ? CLI_EXECUTION_ID : each.getId());
     }
     List<String> all = new ArrayList<>(ids.values());
-    if (!KafkaYaml.exists(file(CALLED)) && all.size() > 1) {
-      all.remove(CALLED);
-    } else if (KafkaYaml.exists(file(CALLED))
-        && ids.values().stream().noneMatch(id -> file(id).equals(file(CALLED)))) {
-      all.add(0, CALLED);
+    if (!KafkaYaml.exists(file(CLI_EXECUTION_ID)) && all.size() > 1) {
+      all.remove(CLI_EXECUTION_ID);
+    } else if (KafkaYaml.exists(file(CLI_EXECUTION_ID))
+        && ids.values().stream().noneMatch(id -> file(id).equals(file(CLI_EXECUTION_ID)))) {
+      all.add(0, CLI_EXECUTION_ID);
     }
     return all;
   }
 
   /** Returns whether a command-line goal in this module would read the given kafka.yaml. */
-  boolean names(Path file) {
+  boolean readsFile(Path file) {
     return executionsByCluster().stream().anyMatch(id -> file(id).equals(file));
   }
 
@@ -117,7 +118,7 @@ record PomConfiguration(MavenProject project, String pluginKey) {
         ids.putIfAbsent(input(each.getId()), ids.isEmpty() ? "" : each.getId());
       }
     }
-    return ids.getOrDefault(input(executionId), has(executionId) ? executionId : "");
+    return ids.getOrDefault(input(executionId), hasExecution(executionId) ? executionId : "");
   }
 
   private List<String> input(String executionId) {
@@ -128,7 +129,7 @@ record PomConfiguration(MavenProject project, String pluginKey) {
 
   /** Returns the value that an execution configures for a parameter of any goal. */
   Optional<String> text(String executionId, String parameter) {
-    return written(executionId).map(dom -> dom.getChild(parameter)).map(Xpp3Dom::getValue);
+    return configuration(executionId).map(dom -> dom.getChild(parameter)).map(Xpp3Dom::getValue);
   }
 
   /** Returns the output directory of an execution. */
@@ -157,7 +158,7 @@ record PomConfiguration(MavenProject project, String pluginKey) {
    */
   MojoExecution execution(MojoDescriptor goal, String executionId) {
     Xpp3Dom all = new Xpp3Dom("configuration");
-    Optional<Xpp3Dom> written = written(executionId);
+    Optional<Xpp3Dom> written = configuration(executionId);
     for (Parameter parameter : goal.getParameters()) {
       PlexusConfiguration declared =
           goal.getMojoConfiguration().getChild(parameter.getName(), false);

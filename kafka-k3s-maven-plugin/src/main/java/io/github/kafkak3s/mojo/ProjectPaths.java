@@ -54,7 +54,7 @@ record ProjectPaths(Path root, Path base) {
   }
 
   /** Returns a path relative to the build root, for the console. The root itself is {@code .}. */
-  String shown(Path path) {
+  String displayPath(Path path) {
     String shown = relative(root, path);
     return shown.isEmpty() ? "." : shown;
   }

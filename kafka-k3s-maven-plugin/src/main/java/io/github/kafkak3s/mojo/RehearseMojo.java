@@ -71,10 +71,10 @@ public final class RehearseMojo extends AbstractLintMojo {
         new RehearsalSettings(steps(), Parameters.seconds("rehearse.timeout", rehearseTimeout));
     Optional<String> heap = Parameters.heap("rehearse.heap", rehearseHeap);
     if (manifests == null) {
-      forEachModule(
-          module -> rehearse(module, settings, heap, ofKafkaYaml(module, options(module))));
+      forEachModule(module ->
+          rehearse(module, settings, heap, clustersFromKafkaYaml(module, options(module))));
     } else {
-      rehearse(module(), settings, heap, ofManifests(options(module())));
+      rehearse(module(), settings, heap, clustersFromManifests(options(module())));
     }
   }
 
@@ -96,16 +96,16 @@ public final class RehearseMojo extends AbstractLintMojo {
     new RehearseTask(module, jars, heap, settings).run(clusters, directory);
   }
 
-  private List<RunnableCluster> ofManifests(LintOptions options)
+  private List<RunnableCluster> clustersFromManifests(LintOptions options)
       throws MojoExecutionException, MojoFailureException {
     Path directory = module().manifests(manifests);
     lintFirst(module(), options, lint -> lint.lintManifests(directory));
     ManifestClusters found = ManifestClusters.required(module(), directory, options.hosts());
-    found.passedOver().ifPresent(getLog()::info);
+    found.skippedDirectoriesMessage().ifPresent(getLog()::info);
     return found.clusters();
   }
 
-  private List<RunnableCluster> ofKafkaYaml(BuildModule module, LintOptions options)
+  private List<RunnableCluster> clustersFromKafkaYaml(BuildModule module, LintOptions options)
       throws MojoExecutionException, MojoFailureException {
     CompileStep step = step(module, outputDirectory);
     Optional<Compilation> compilation = step.run("rehearse");

@@ -11,9 +11,9 @@ import io.github.kafkak3s.brokers.rehearse.Rehearsal.Verdict;
 import io.github.kafkak3s.brokers.rehearse.RehearsalRun;
 import io.github.kafkak3s.brokers.rehearse.RehearsalSettings;
 import io.github.kafkak3s.brokers.report.RehearsalJson;
+import io.github.kafkak3s.brokers.report.RehearsalMessages;
 import io.github.kafkak3s.brokers.report.RehearsalPage;
 import io.github.kafkak3s.brokers.report.RehearsalTable;
-import io.github.kafkak3s.brokers.report.RehearsalWords;
 import io.github.kafkak3s.core.diagnostics.Severity;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -66,9 +66,13 @@ record RehearseTask(
   static List<String> directories(List<RunnableCluster> clusters) {
     List<String> names = new ArrayList<>();
     for (RunnableCluster each : clusters) {
-      boolean isAlone =
-          clusters.stream().filter(other -> word(other).equals(word(each))).count() == 1;
-      String name = isAlone ? word(each) : each.directory().replace('/', '-') + "-" + word(each);
+      boolean isAlone = clusters.stream()
+              .filter(other -> sanitizedName(other).equals(sanitizedName(each)))
+              .count()
+          == 1;
+      String name = isAlone
+          ? sanitizedName(each)
+          : each.directory().replace('/', '-') + "-" + sanitizedName(each);
       String free = name;
       for (int i = 2; names.contains(free); i++) {
         free = name + "-" + i;
@@ -82,7 +86,7 @@ record RehearseTask(
     return each.name() + " of " + each.directory();
   }
 
-  private static String word(RunnableCluster cluster) {
+  private static String sanitizedName(RunnableCluster cluster) {
     return cluster.name().replaceAll("[^A-Za-z0-9.-]", "-");
   }
 
@@ -118,7 +122,7 @@ record RehearseTask(
     LintTask.write(page, RehearsalPage.write(rehearsal), "");
     LintTask.write(directory.resolve(RehearsalJson.FILE_NAME), RehearsalJson.write(rehearsal), "");
     for (RehearsalTable.Line line :
-        RehearsalTable.lines(rehearsal, module.paths().shown(page))) {
+        RehearsalTable.lines(rehearsal, module.paths().displayPath(page))) {
       Console.print(module.log(), line.isError() ? Severity.ERROR : Severity.INFO, line.text());
     }
     return page;
@@ -127,8 +131,8 @@ record RehearseTask(
   private String failure(RunnableCluster each, Rehearsal rehearsal, Path report) {
     StringBuilder text = new StringBuilder(title(each))
         .append(": ")
-        .append(RehearsalWords.heading(rehearsal.verdict()));
-    RehearsalWords.failures(rehearsal).forEach(reason -> text.append("\n  ").append(reason));
-    return text.append("\nReport: ").append(module.paths().shown(report)).toString();
+        .append(RehearsalMessages.heading(rehearsal.verdict()));
+    RehearsalMessages.failures(rehearsal).forEach(reason -> text.append("\n  ").append(reason));
+    return text.append("\nReport: ").append(module.paths().displayPath(report)).toString();
   }
 }

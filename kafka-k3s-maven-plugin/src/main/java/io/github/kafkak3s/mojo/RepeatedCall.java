@@ -105,8 +105,8 @@ final class RepeatedCall {
         step.fileName(),
         step.outputName(),
         String.valueOf(step.environment()),
-        module.isCalled(),
-        module.repeated(goal, "details"),
+        module.isCommandLineInvocation(),
+        module.rerunCommand(goal, "details"),
         module.paths().prefix(),
         module.paths().checkoutPrefix())) {
       input.add(each.toString());

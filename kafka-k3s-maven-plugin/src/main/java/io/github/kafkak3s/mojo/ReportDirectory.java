@@ -21,7 +21,7 @@ final class ReportDirectory {
    */
   static Path of(List<MavenProject> modules, MavenProject module, File named) {
     Path directory = named.toPath().toAbsolutePath().normalize();
-    if (modules.size() < 2 || isOwn(modules, module, directory)) {
+    if (modules.size() < 2 || isInsideLeafModule(modules, module, directory)) {
       return directory;
     }
     boolean isAlone = modules.stream()
@@ -33,7 +33,8 @@ final class ReportDirectory {
   }
 
   /** Returns whether the directory is inside a leaf module, and therefore not shared. */
-  private static boolean isOwn(List<MavenProject> modules, MavenProject module, Path directory) {
+  private static boolean isInsideLeafModule(
+      List<MavenProject> modules, MavenProject module, Path directory) {
     return isIn(module, directory)
         && modules.stream()
             .filter(each -> each != module && each.getBasedir() != null)

@@ -23,7 +23,7 @@ public final class RunMojo extends AbstractLocalMojo {
     if (isSkipped("run")) {
       return;
     }
-    refuseManifests(module());
+    rejectManifestsProperty(module());
     Optional<ModuleCall> other = otherModule();
     if (other.isPresent()) {
       execute(other.get());
@@ -35,7 +35,7 @@ public final class RunMojo extends AbstractLocalMojo {
       return;
     }
     try {
-      while (!isEnded(step, compilation.get())) {
+      while (!runUntilStopped(step, compilation.get())) {
         // mvn clean may still be deleting files.
         Thread.sleep(CLEAN_MILLIS);
         getLog().info("Restarting the brokers");
@@ -50,12 +50,12 @@ public final class RunMojo extends AbstractLocalMojo {
    * Runs the brokers. Returns true if the user stopped them, or false if {@code mvn clean} deleted
    * their files.
    */
-  private boolean isEnded(CompileStep step, Compilation compilation)
+  private boolean runUntilStopped(CompileStep step, Compilation compilation)
       throws MojoExecutionException, MojoFailureException, InterruptedException {
     try (LocalBrokers brokers = start(step, compilation, "run")) {
       Path client = step.module().executionDirectory().resolve("run/client.properties");
-      getLog().info("For clients: " + step.paths().shown(client));
-      Optional<String> users = brokers.cluster().users().map(step.paths()::shown);
+      getLog().info("For clients: " + step.paths().displayPath(client));
+      Optional<String> users = brokers.cluster().users().map(step.paths()::displayPath);
       users.ifPresent(
           each -> getLog().info("As a user of kafka.yaml: " + each + "/<name>.properties"));
       return Foreground.await(module(), () -> !brokers.cluster().isClosed());
@@ -68,21 +68,22 @@ public final class RunMojo extends AbstractLocalMojo {
    */
   private Optional<ModuleCall> otherModule() throws MojoFailureException {
     BuildModule called = module();
-    if (file != null || !called.isCalled()) {
+    if (file != null || !called.isCommandLineInvocation()) {
       return Optional.empty();
     }
     List<ModuleCall> calls = ModuleCall.of(called).stream()
         .filter(each -> KafkaYaml.exists(called.of(each.project()).pom().file(each.executionId())))
         .toList();
     if (calls.size() > 1) {
-      throw new MojoFailureException(several(called, calls));
+      throw new MojoFailureException(multipleClustersMessage(called, calls));
     }
-    return calls.stream().filter(each -> !each.isMade(called)).findFirst();
+    return calls.stream().filter(each -> !each.isCurrentInvocation(called)).findFirst();
   }
 
-  private static String several(BuildModule called, List<ModuleCall> calls) {
+  private static String multipleClustersMessage(BuildModule called, List<ModuleCall> calls) {
     List<String> files = calls.stream()
-        .map(each -> called.paths().shown(called.of(each.project()).pom().file(each.executionId())))
+        .map(each ->
+            called.paths().displayPath(called.of(each.project()).pom().file(each.executionId())))
         .toList();
     ModuleCall first = calls.get(0);
     boolean isModule =

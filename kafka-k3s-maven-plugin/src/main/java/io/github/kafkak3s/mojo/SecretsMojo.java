@@ -97,16 +97,16 @@ public final class SecretsMojo extends AbstractClusterMojo {
       return;
     }
     try {
-      tell(files, directory.complete());
+      printResult(files, directory.complete());
     } catch (IOException e) {
       failures.add("Cannot write Secrets to " + shown + ": " + YamlSource.reason(e));
     } catch (GeneralSecurityException e) {
       failures.add("No Secret was written to %s: %s. %s"
-          .formatted(shown, e.getMessage(), restore(files, isEmpty)));
+          .formatted(shown, e.getMessage(), fetchInstructions(files, isEmpty)));
     }
   }
 
-  private void tell(LocalSecrets files, SecretDirectory.Result result) {
+  private void printResult(LocalSecrets files, SecretDirectory.Result result) {
     Log log = getLog();
     String shown = files.displayName();
     Cluster cluster = files.cluster();
@@ -122,8 +122,8 @@ public final class SecretsMojo extends AbstractClusterMojo {
           + ".yaml (or data) leave only"
           + " password, and run this goal again");
     }
-    String certificate =
-        RepairCommand.quoted(files.module().paths().shown(files.committed().file()));
+    String certificate = RepairCommand.quoted(
+        files.module().paths().displayPath(files.committed().file()));
     if (result.isCommittable()) {
       log.info("Commit " + certificate + ", the cluster's public CA certificate:"
           + " it stops this goal from creating a second CA on another computer");
@@ -136,7 +136,7 @@ public final class SecretsMojo extends AbstractClusterMojo {
     if (result.written().isEmpty()) {
       log.info("Kept every Secret in " + shown + ". To renew one, delete its file first");
     } else {
-      tellWritten(files, result, certificate);
+      printWritten(files, result, certificate);
     }
     if (!result.kept().isEmpty()) {
       log.info("To create all missing Secrets, for example after the namespace was deleted:"
@@ -146,7 +146,7 @@ public final class SecretsMojo extends AbstractClusterMojo {
         + " is not found, apply the manifests first, or let Argo CD or Flux do it");
   }
 
-  private void tellWritten(LocalSecrets files, SecretDirectory.Result result, String certificate) {
+  private void printWritten(LocalSecrets files, SecretDirectory.Result result, String certificate) {
     Log log = getLog();
     String shown = files.displayName();
     log.info(
@@ -181,11 +181,11 @@ public final class SecretsMojo extends AbstractClusterMojo {
   }
 
   /** Returns instructions for fetching the running cluster's Secrets. */
-  private static String restore(LocalSecrets files, boolean isEmpty) {
+  private static String fetchInstructions(LocalSecrets files, boolean isEmpty) {
     return "%s the Secrets of the cluster, and run this goal again:\n  %s\nOnly if the cluster has none, because it is new or its namespace was deleted: %s"
         .formatted(
             isEmpty ? "Fetch" : "Move its files away, fetch",
             files.fetchCommand(),
-            files.module().repeated("secrets", "newSecrets"));
+            files.module().rerunCommand("secrets", "newSecrets"));
   }
 }

@@ -50,13 +50,15 @@ public final class StartMojo extends AbstractLocalMojo {
     if (isSkipped("start")) {
       return;
     }
-    if (skipITs || mavenTestSkip || skipTests && !FailsafeFlags.ignoreSkipTests(module.project())) {
+    if (skipITs
+        || mavenTestSkip
+        || skipTests && !FailsafeFlags.ignoresSkipTests(module.project())) {
       getLog().info("Skipping start: tests are skipped");
       return;
     }
-    refuseManifests(module);
+    rejectManifestsProperty(module);
     CompileStep step = step(module, outputDirectory);
-    String subject = step.shownFile()
+    String subject = step.displayFile()
         + (environment == null ? "" : ", environment " + environment)
         + (localNodes == null ? "" : ", as a single node")
         + (localPort == null ? "" : ", at port " + localPort);
@@ -71,12 +73,12 @@ public final class StartMojo extends AbstractLocalMojo {
       return;
     }
     LocalBrokers brokers = start(step, compilation.get(), "local");
-    kept.keep(brokers, subject, module);
+    kept.register(brokers, subject, module);
     Optional<Path> users = brokers.cluster().users();
     properties.set(brokers.cluster().bootstrapServers(), users);
     String lost = module.session().getUserProperties().containsKey(TestProperties.ARG_LINE)
         ? "argLine is given on the command line and overrides this module's"
-        : FailsafeFlags.dropArguments(module.project())
+        : FailsafeFlags.overridesArgLine(module.project())
             ? "the argLine of maven-failsafe-plugin in the POM has no @{argLine} in it"
             : "";
     if (!lost.isEmpty()) {
@@ -86,9 +88,10 @@ public final class StartMojo extends AbstractLocalMojo {
     }
     getLog()
         .info("For tests: system property " + properties.name() + ", and "
-            + step.paths().shown(module.executionDirectory().resolve("local/client.properties")));
+            + step.paths()
+                .displayPath(module.executionDirectory().resolve("local/client.properties")));
     users.ifPresent(each -> getLog()
         .info("As a user of kafka.yaml: system property " + properties.usersName() + ", "
-            + step.paths().shown(each) + "/<name>.properties"));
+            + step.paths().displayPath(each) + "/<name>.properties"));
   }
 }

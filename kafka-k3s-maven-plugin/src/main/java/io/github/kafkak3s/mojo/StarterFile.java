@@ -22,7 +22,7 @@ final class StarterFile {
   private StarterFile() {}
 
   /** Returns whether a name is valid for both a cluster and its node pool. */
-  static boolean isUsable(String name) {
+  static boolean isValidName(String name) {
     // Require a leading letter, because other YAML parsers read an all-digit name as a number.
     return name.length() <= MAX_NAME_LENGTH
         && Names.dnsLabel(name).isEmpty()

@@ -84,8 +84,8 @@ public final class StatusMojo extends AbstractGoalMojo {
     Optional<Duration> timeout =
         wait == null ? Optional.empty() : Optional.of(Parameters.seconds("wait", wait));
     if (status != null && !status.isDirectory()) {
-      throw new MojoFailureException("kafka-k3s.status: " + module().paths().shown(status.toPath())
-          + " is not a directory of saved answers");
+      throw new MojoFailureException("kafka-k3s.status: "
+          + module().paths().displayPath(status.toPath()) + " is not a directory of saved answers");
     }
     for (CommittedManifests committed : committed(lowest)) {
       report(committed, timeout, lowest);
@@ -185,10 +185,10 @@ public final class StatusMojo extends AbstractGoalMojo {
       throw new MojoFailureException("kafka-k3s.environment: "
           + (environment == null ? "name one" : environment + " is not one")
           + " of the clusters in "
-          + paths.shown(directory) + ": "
+          + paths.displayPath(directory) + ": "
           + all.stream().map(CommittedManifests::environment).collect(Collectors.joining(", ")));
     }
-    String none = "No manifests of Kafka in " + paths.shown(directory);
+    String none = "No manifests of Kafka in " + paths.displayPath(directory);
     getLog().info(none);
     if (isOnlyModule) {
       fail(lowest, Severity.ERROR, none);

@@ -16,7 +16,7 @@ import java.util.Properties;
  */
 record TestProperties(Properties properties, String cluster) {
   /** The property with the bootstrap servers of the first cluster's first listener. */
-  static final String FIRST = "kafka-k3s.bootstrapServers";
+  static final String BOOTSTRAP_SERVERS = "kafka-k3s.bootstrapServers";
 
   /** The property that holds the JVM arguments for Surefire and Failsafe. */
   static final String ARG_LINE = "argLine";

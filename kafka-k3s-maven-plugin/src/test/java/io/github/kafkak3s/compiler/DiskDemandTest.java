@@ -27,7 +27,7 @@ class DiskDemandTest {
       {log.retention.bytes: 1073741824} | {a: {partitions: 4}, b: {partitions: 4}} | KK6002 warning | 16384
       {} | {a: {config: {retention.bytes: -1}}} | KK6002 warning | no size limit
       """)
-  void isReportedWithItsSum(String config, String topics, String rule, String words)
+  void reportsTotalWhenRetentionExceedsDisk(String config, String topics, String rule, String words)
       throws IOException {
     List<Finding> found = findings(config, topics);
     assertEquals(
@@ -39,7 +39,7 @@ class DiskDemandTest {
   }
 
   @Test
-  void theLimitsOfTheHelpFit() throws IOException {
+  void suggestedLimitsFitOnDisk() throws IOException {
     String help = findings("{}", "{a: {partitions: 5, config: {retention.bytes: 2147483648}}}")
         .get(0)
         .help();
@@ -48,7 +48,7 @@ class DiskDemandTest {
   }
 
   @Test
-  void theDefaultLimitAloneIsNotReported() throws IOException {
+  void doesNotReportDefaultRetentionLimit() throws IOException {
     assertEquals(List.of(), findings("{}", "{a: {partitions: 12}}"));
   }
 

@@ -42,7 +42,7 @@ class EnvironmentsTest {
   }
 
   @Test
-  void theClusterIdStaysWithTheClusterOfTheSameNames() throws IOException {
+  void inheritsClusterIdOnlyWithSameNameAndNamespace() throws IOException {
     Map<String, String> configs =
         compile("clusterId: " + ID, "prod: {}, dev: {metadata: {namespace: dev}}")
             .bundles()
@@ -54,7 +54,7 @@ class EnvironmentsTest {
   }
 
   @Test
-  void theSameNamesNeedClustersOfTheirOwn() throws IOException {
+  void reportsOverlapForSameNameAndNamespace() throws IOException {
     Map<List<String>, String> overlaps =
         compile("lint: {}", "prod: {}, dev: {}").overlaps();
     assertEquals(List.of(List.of("prod", "dev")), List.copyOf(overlaps.keySet()));
@@ -63,7 +63,7 @@ class EnvironmentsTest {
   }
 
   @Test
-  void aChosenEnvironmentIsTheOnlyCluster() throws IOException {
+  void selectingEnvironmentDropsOtherBundles() throws IOException {
     Compilation dev =
         compile("lint: {}", "prod: {}, dev: {metadata: {namespace: dev}}").only("dev");
     assertEquals(List.of("dev"), dev.bundles().stream().map(Bundle::directory).toList());
@@ -75,7 +75,7 @@ class EnvironmentsTest {
   }
 
   @Test
-  void aNodePortIsGivenOnce() throws IOException {
+  void reportsOverlapForSharedNodePort() throws IOException {
     String others = "prod: {}, dev: {metadata: {namespace: dev}";
     String line =
         compile(PORTS.formatted(31092), others + "}").overlaps().get(List.of("prod", "dev"));

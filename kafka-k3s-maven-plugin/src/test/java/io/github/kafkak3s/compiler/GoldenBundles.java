@@ -31,15 +31,15 @@ public final class GoldenBundles {
   }
 
   /** Returns the in-memory output directory of a cluster scaled from one Kafka node to three. */
-  public static Path grown() throws IOException {
-    return grown("kafka: {replicas: %s, storage: {size: 10Gi}}");
+  public static Path scaledUp() throws IOException {
+    return scaledUp("kafka: {replicas: %s, storage: {size: 10Gi}}");
   }
 
   /**
    * Returns the output directory after scaling the given pools from one to three. {@code %s} is the
    * replica count.
    */
-  public static Path grown(String pools) throws IOException {
+  public static Path scaledUp(String pools) throws IOException {
     Path project = Jimfs.newFileSystem(Configuration.unix()).getPath("/grown");
     Path deploy = Files.createDirectories(project.resolve("deploy"));
     for (int nodes : List.of(1, 3)) {

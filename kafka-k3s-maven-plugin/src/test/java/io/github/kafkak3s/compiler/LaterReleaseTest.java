@@ -35,7 +35,7 @@ class LaterReleaseTest {
         "4.3.1 | 4.3.99 | 4.3.99 | kafka.yaml:6:42: info KK4016 version-mismatch: the image has Kafka"
             + " 4.3.99, not 4.3.1; options are checked against it"
       })
-  void isCompiledAndSaid(
+  void compilesNewerPatchReleaseWithInfo(
       String version, String tag, String image, String finding, @TempDir Path folder)
       throws IOException {
     Path file = folder.resolve("kafka.yaml");

@@ -21,7 +21,7 @@ class ManyEnvironmentsTest {
   private Path base;
 
   @Test
-  void comeInTheOrderOfTheFile() throws IOException {
+  void keepsEnvironmentsInFileOrder() throws IOException {
     Compilation compilation = compile("replicas: 3").orElseThrow();
     List<String> names = IntStream.range(0, COUNT).mapToObj(i -> "e" + i).toList();
     assertEquals(names, compilation.environments());
@@ -34,7 +34,7 @@ class ManyEnvironmentsTest {
   }
 
   @Test
-  void giveEveryFindingOnce() throws IOException {
+  void reportsSharedFindingOnce() throws IOException {
     Findings findings = new Findings();
     Files.writeString(base.resolve("kafka.yaml"), text("replicas: 2"));
     assertEquals(

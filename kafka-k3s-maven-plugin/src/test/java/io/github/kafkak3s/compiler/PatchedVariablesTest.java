@@ -31,7 +31,7 @@ class PatchedVariablesTest {
         "{name: KAFKA_OPTS, valueFrom: {secretKeyRef: {name: a, key: b}}} | -Dzone=a $(KAFKA_OPTS)",
         "{name: CLASSPATH, value: /plugins/*} | CLASSPATH=/etc/kafka-k3s/node.jar:$(CLASSPATH)"
       })
-  void theCommandAddsAList(String variable, String end) throws IOException {
+  void appendsListVariableToCommand(String variable, String end) throws IOException {
     String set = statefulSet("containers", variable);
     assertTrue(set.contains(end + "\n"), set);
     assertEquals(List.of(), findings.sorted());
@@ -39,7 +39,7 @@ class PatchedVariablesTest {
 
   /** A duplicated agent option would start two agents on the same port. */
   @Test
-  void anOptionThatIsInJvmOptionsTooCountsOnce() throws IOException {
+  void doesNotDuplicateOptionAlreadyInJvmOptions() throws IOException {
     assertFalse(
         statefulSet("containers", "{name: KAFKA_OPTS, value: -Dzone=a}").contains("$(KAFKA_OPTS)"));
     assertEquals(List.of(), findings.sorted());
@@ -52,7 +52,8 @@ class PatchedVariablesTest {
     "containers, LOG_DIR, patch /spec/template/spec/containers/0/command/1 instead",
     "initContainers, KAFKA_HEAP_OPTS, patch /spec/template/spec/initContainers/0/command/2 instead"
   })
-  void anotherOneIsReported(String list, String name, String help) throws IOException {
+  void reportsVariableOverriddenByCommand(String list, String name, String help)
+      throws IOException {
     statefulSet(list, "{name: " + name + ", value: other}");
     assertEquals(List.of(help), findings.sorted().stream().map(Finding::help).toList());
     assertEquals(12, findings.sorted().get(0).place().line());

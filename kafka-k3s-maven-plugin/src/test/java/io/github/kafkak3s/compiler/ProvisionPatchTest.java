@@ -77,7 +77,7 @@ class ProvisionPatchTest {
   }
 
   @Test
-  void newClusterTakesIt() throws IOException {
+  void appliesJobPatchToDeploymentOfNewCluster() throws IOException {
     String deployment = compile("Job", "a: {partitions: 3}", TOLERATION, MEMORY, ANNOTATIONS)
         .get("jp-provision-deployment.yaml");
     assertTrue(deployment.contains("key: dedicated"), deployment);
@@ -89,7 +89,7 @@ class ProvisionPatchTest {
   }
 
   @Test
-  void whatOnlyJobsHaveIsSaid() throws IOException {
+  void warnsAboutJobOnlyFields() throws IOException {
     compile("Job", "a: {partitions: 3}", TOLERATION, RETRIES);
     assertEquals(
         List.of("a Deployment has replaced the Job jp-provision, and has no /spec/backoffLimit"),
@@ -97,7 +97,7 @@ class ProvisionPatchTest {
   }
 
   @Test
-  void committedJobBecomesTheDeploymentWithTheNextChange() throws IOException {
+  void replacesCommittedJobWithDeploymentOnNextChange() throws IOException {
     commitJob();
     Map<String, String> files =
         compile("Job", "a: {partitions: 3}, b: {partitions: 1}", TOLERATION, RETRIES);
@@ -106,7 +106,7 @@ class ProvisionPatchTest {
   }
 
   @Test
-  void patchOnTheDeploymentFitsACommittedJob() throws IOException {
+  void appliesDeploymentPatchToCommittedJob() throws IOException {
     commitJob();
     String replicas = "{op: add, path: /spec/minReadySeconds, value: 1}";
     Map<String, String> files = compile("Deployment", "a: {partitions: 3}", TOLERATION);

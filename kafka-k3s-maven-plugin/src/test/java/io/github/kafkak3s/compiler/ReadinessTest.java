@@ -23,7 +23,8 @@ class ReadinessTest {
         "{replicas: 3, storage: {size: 9Gi}, resources: {limits: {memory: 512Mi}, requests: {memory: 512Mi}}} | true",
         "{replicas: 3, storage: {size: 9Gi}, heap: 800m} | true",
       })
-  void severalBrokersAreReadyByTheirReplicas(String pool, boolean isByReplicas) throws Exception {
+  void usesInSyncReadinessOnlyWithMultipleBrokers(String pool, boolean isByReplicas)
+      throws Exception {
     Path file = Files.writeString(project.resolve("kafka.yaml"), """
         apiVersion: kafka-k3s/v1
         kind: KafkaCluster

@@ -102,7 +102,7 @@ class ReleasedBundlesTest {
   }
 
   @TestFactory
-  Stream<DynamicTest> anUpgradeChangesNoByte() throws IOException {
+  Stream<DynamicTest> pluginUpgradeLeavesBundlesUnchanged() throws IOException {
     return Released.all()
         .map(each -> each.test(() -> {
           Path copy = project.resolve(each.name() + each.level());
@@ -115,7 +115,7 @@ class ReleasedBundlesTest {
 
   /** Automatic controller recovery needs no pod restart, except with the oldest defaults. */
   @TestFactory
-  Stream<DynamicTest> generateBringsWhatRestartsNoPod() throws IOException {
+  Stream<DynamicTest> generateAdoptsDefaultsThatNeedNoRestart() throws IOException {
     return Released.all()
         .map(each -> each.test(() -> {
           Path copy = project.resolve(each.name() + each.level());
@@ -137,7 +137,7 @@ class ReleasedBundlesTest {
   }
 
   @TestFactory
-  Stream<DynamicTest> aRestartOfEverythingBringsTheNewestDefaults() throws IOException {
+  Stream<DynamicTest> fullRestartAdoptsNewestDefaults() throws IOException {
     return Released.all()
         .filter(each -> each.level() != Defaults.Level.newest())
         .map(each -> each.test(() -> {
@@ -172,29 +172,29 @@ class ReleasedBundlesTest {
   }
 
   @Test
-  void aPodThatWouldLiveOnKeepsItsDefaultsAndThoseOfTheOthers() throws IOException {
+  void partialRestartKeepsDefaults() throws IOException {
     SortedMap<String, String> before = copy("dedicated");
     edit(project, text -> text.replace("size: 20Gi}", "size: 20Gi}, heap: 400m"));
     SortedMap<String, String> after = compile(project);
     assertEquals(List.of("orders/orders-brokers-statefulset.yaml"), differing(before, after));
-    assertEquals(0, ofNewest(after));
+    assertEquals(0, countWithNewestDefaults(after));
   }
 
   @Test
-  void aFurtherPoolGetsTheDefaultsOfTheOthers() throws IOException {
+  void newPoolUsesDefaultsOfExistingPools() throws IOException {
     copy("dedicated");
     edit(
         project,
         text -> text
             + "    more: {roles: [broker], replicas: 1, firstNodeId: 200, storage: {size: 20Gi}}\n");
-    assertEquals(0, ofNewest(compile(project)));
+    assertEquals(0, countWithNewestDefaults(compile(project)));
   }
 
   /**
    * With the oldest defaults, a change to the anti-affinity rules would restart all existing pods.
    */
   @Test
-  void aFurtherPoolRestartsNoPod() throws IOException {
+  void addingPoolRestartsNoPod() throws IOException {
     SortedMap<String, String> before = copy("extra-manifests");
     String more = "more: {roles: [broker], replicas: 1, firstNodeId: 9, storage: {size: 20Gi}}";
     edit(
@@ -208,7 +208,7 @@ class ReleasedBundlesTest {
   }
 
   @Test
-  void aClusterThatBecomesAnEnvironmentKeepsItsDefaults() throws IOException {
+  void keepsDefaultsWhenClusterBecomesEnvironment() throws IOException {
     SortedMap<String, String> before = copy("dedicated");
     edit(
         project,
@@ -218,16 +218,16 @@ class ReleasedBundlesTest {
     SortedMap<String, String> after = compile(project);
     before.forEach((name, text) ->
         assertEquals(text, after.getOrDefault(name.replace("orders/", "prod/"), text)));
-    assertEquals(2, ofNewest(after), "the two StatefulSets of dev, which is new");
+    assertEquals(2, countWithNewestDefaults(after), "the two StatefulSets of dev, which is new");
   }
 
   /** A new default must never delete records from a running cluster. */
   @Test
-  void aClusterThatRunsGetsNoBoundOnWhatPartitionsKeep() throws IOException {
+  void runningClusterGetsNoDefaultRetentionLimit() throws IOException {
     copy("mixed-roles");
     edit(project, text -> text.replaceFirst("(?m)^spec:\n", "spec:\n  restart: again\n"));
     SortedMap<String, String> after = compile(project);
-    assertEquals(2, ofNewest(after));
+    assertEquals(2, countWithNewestDefaults(after));
     assertFalse(after.get("kafka/kafka-configmap.yaml").contains("log.retention.bytes"));
     CaseFiles.replace(project.resolve("deploy"), Map.of());
     assertTrue(compile(project).get("kafka/kafka-configmap.yaml").contains("log.retention.bytes"));
@@ -237,7 +237,7 @@ class ReleasedBundlesTest {
 
   /** The old provisioner does not support the newer topic and user settings. */
   @Test
-  void aChangeOfTopicsBringsTheNewProgramAndRestartsNoNode() throws IOException {
+  void topicChangeUpgradesProvisionerWithoutRestart() throws IOException {
     SortedMap<String, String> before =
         copy(new Released("topics-and-users", Defaults.Level.SAFER_STARTUP), project);
     edit(project, text -> text.replace("partitions: 12", "partitions: 24"));
@@ -270,7 +270,7 @@ class ReleasedBundlesTest {
 
   /** Updating the policy restarts no pod, so it does not wait for a full restart. */
   @Test
-  void aChangeOfAStatefulSetBringsThePresentAdmissionPolicy() throws IOException {
+  void statefulSetChangeUpgradesAdmissionPolicy() throws IOException {
     SortedMap<String, String> before =
         copy(new Released(POLICY, Defaults.Level.IN_SYNC_READINESS), project);
     String policy = "kafka/kafka-validatingadmissionpolicy.yaml";
@@ -286,7 +286,7 @@ class ReleasedBundlesTest {
   }
 
   @Test
-  void aPatchThatFitsOlderDefaultsAloneKeepsThem() throws IOException {
+  void keepsOlderDefaultsWhenPatchRequiresThem() throws IOException {
     copy("mixed-roles");
     String patch = """
           restart: again
@@ -299,13 +299,13 @@ class ReleasedBundlesTest {
     edit(project, text -> text.replaceFirst("(?m)^spec:\n", "spec:\n" + patch));
     SortedMap<String, String> kept = GoldenBundles.texts(
         compilation(project, committed(project).accepting(Map.of("kafka", "KK9501"))));
-    assertEquals(0, ofNewest(kept));
+    assertEquals(0, countWithNewestDefaults(kept));
     assertTrue(kept.get(NOTES).contains("newer defaults would come with this change"));
     assertTrue(kept.get("kafka/kafka-statefulset.yaml").contains("kafka-k3s/accepted: KK9501"));
   }
 
   @Test
-  void aPatchedVariableIsReportedUntilNewerDefaultsAddIt() throws IOException {
+  void reportsPatchedVariableOnlyWithOlderDefaults() throws IOException {
     copy(new Released(PATCHED, Defaults.Level.READINESS_AGENT), project);
     assertEquals(List.of(REPLACED), messages(project));
     edit(project, text -> text.replaceFirst("(?m)^spec:\n", "spec:\n  restart: again\n"));
@@ -316,7 +316,7 @@ class ReleasedBundlesTest {
 
   /** With newer defaults, a custom format script would not copy the config that Kafka needs. */
   @Test
-  void aPatchWithAFormatScriptOfItsOwnKeepsTheDefaults() throws IOException {
+  void keepsDefaultsWhenPatchReplacesFormatScript() throws IOException {
     copy(new Released(PATCHED, Defaults.Level.READINESS_AGENT), project);
     String patch = """
             - target: {kind: ConfigMap, name: kafka-config}
@@ -385,7 +385,7 @@ class ReleasedBundlesTest {
     CaseFiles.replace(project.resolve("deploy"), first);
     edit(project, text -> text.replace("restart: first", "restart: second"));
     SortedMap<String, String> second = compile(project);
-    assertEquals(1, ofNewest(second));
+    assertEquals(1, countWithNewestDefaults(second));
     assertFalse(second.get("kafka/kafka-configmap.yaml").contains("binaryData"));
   }
 
@@ -397,7 +397,7 @@ class ReleasedBundlesTest {
   }
 
   @Test
-  void filesWithLineEndsOfWindowsOrMergeMarkersKeepTheirDefaults() throws IOException {
+  void keepsDefaultsDespiteCrlfOrMergeMarkers() throws IOException {
     SortedMap<String, String> before = copy("mixed-roles");
     for (String set : List.of("kafka", "kafka-more")) {
       Path file = project.resolve("deploy/kafka/" + set + "-statefulset.yaml");
@@ -515,7 +515,7 @@ class ReleasedBundlesTest {
         .count();
   }
 
-  private static long ofNewest(Map<String, String> texts) {
+  private static long countWithNewestDefaults(Map<String, String> texts) {
     return atLevel(texts, Defaults.Level.newest());
   }
 

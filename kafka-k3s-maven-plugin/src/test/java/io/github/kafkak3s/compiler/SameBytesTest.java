@@ -27,7 +27,7 @@ class SameBytesTest {
   private static final int SHUFFLES = 5;
 
   @TestFactory
-  Stream<DynamicTest> sameBytes() throws IOException {
+  Stream<DynamicTest> equivalentInputsProduceIdenticalOutput() throws IOException {
     return CaseFiles.cases(GoldenBundles.GROUP).stream()
         .map(directory -> dynamicTest(directory.getFileName().toString(), () -> check(directory)));
   }

@@ -90,7 +90,7 @@ class SourceMapTest {
   }
 
   @Test
-  void valuesOfTheJobLeadToItsPatchOrToTheTopics() {
+  void mapsProvisionerValuesToPatchOrTopics() {
     String text = SMALL + """
           topics: {orders: {}}
           patches:
@@ -125,7 +125,8 @@ class SourceMapTest {
       ConfigMap | shop-provision | /data/state | deny web read topic orders | web:
       Certificate | shop-tls | /spec/issuerRef | | tls:
       """)
-  void aValueOfAHelper(String kind, String name, String pointer, String line, String expected) {
+  void mapsProvisionerExporterAndCertificateValues(
+      String kind, String name, String pointer, String line, String expected) {
     String text = WRITTEN + """
           tls: {certManager: {issuer: ca}}
           topics: {orders: {}}
@@ -170,7 +171,7 @@ class SourceMapTest {
       /metadata/labels/team | team: shop
       /metadata/annotations | metadata:
       """)
-  void aValueOfAStatefulSet(String pointer, String expected) {
+  void mapsStatefulSetValues(String pointer, String expected) {
     String found =
         at(WRITTEN, "", "", new SourceMap.Value("StatefulSet", "shop-brokers", pointer, ""));
     assertEquals(expected, found.substring(0, Math.min(expected.length(), found.length())));
@@ -182,7 +183,7 @@ class SourceMapTest {
       KAFKA_OPTS=-ea | jvmOptions:
       KAFKA_LOG4J_OPTS=-D | logging:
       """)
-  void aWordOfTheCommand(String text, String expected) {
+  void mapsCommandArguments(String text, String expected) {
     String pointer = "/spec/template/spec/containers/0/command/3";
     String found =
         at(WRITTEN, "", "", new SourceMap.Value("StatefulSet", "shop-brokers", pointer, text));
@@ -203,14 +204,14 @@ class SourceMapTest {
       transaction.state.log.min.isr=2 | replicas: 4
       auto.create.topics.enable=false | config:
       """)
-  void anOption(String line, String expected) {
+  void mapsKafkaProperties(String line, String expected) {
     SourceMap.Value value =
         new SourceMap.Value("ConfigMap", "shop-brokers-config", "/data/a.properties", line);
     assertEquals(expected, at(WRITTEN, "", "", value).substring(0, expected.length()));
   }
 
   @Test
-  void anOptionThatIsNotThereStandsWhereItWouldBeWritten() {
+  void mapsOmittedPropertyToEnclosingSection() {
     SourceMap.Value value =
         new SourceMap.Value("ConfigMap", "kafka-config", "/data/a.properties", "process.roles=x");
     assertEquals("kafka: {replicas: 3, storage: {size: 10Gi}}", at(SMALL, "", "", value));
@@ -222,7 +223,7 @@ class SourceMapTest {
   }
 
   @Test
-  void objectsOfTheCluster() {
+  void mapsClusterLevelObjects() {
     for (List<String> each : List.of(
         List.of("PodDisruptionBudget", "podDisruptionBudget: 1"),
         List.of("NetworkPolicy", "networkPolicy:"),
@@ -237,7 +238,7 @@ class SourceMapTest {
   }
 
   @Test
-  void aRuleMayAskForAnotherField() {
+  void usesFieldRequestedByRule() {
     SourceMap.Value replicas =
         new SourceMap.Value("StatefulSet", "shop-brokers", "/spec/replicas", "4");
     assertEquals("roles: [broker]", at(WRITTEN, "roles", "", replicas));

@@ -13,8 +13,8 @@ class CertificateDrill {
   static final Drill drill = Drill.named("certificate");
 
   @Test
-  void renewals() {
+  void renewsCertificatesOnCombinedNodes() {
     String pools = "{kafka: {replicas: 3, %s}}".formatted(Drill.SMALL);
-    new Renewals(drill).play("combined", pools, id -> "kafka-" + id);
+    new Renewals(drill).runScenarios("combined", pools, id -> "kafka-" + id);
   }
 }

@@ -13,11 +13,11 @@ class ControllerCertificateDrill {
   static final Drill drill = Drill.named("controllers");
 
   @Test
-  void renewals() {
+  void renewsCertificatesOnDedicatedControllers() {
     String pools = """
         {quorum: {roles: [controller], replicas: 3, firstNodeId: 0, %1$s},
            broker: {roles: [broker], replicas: 1, firstNodeId: 10, %1$s}}\
         """.formatted(Drill.SMALL);
-    new Renewals(drill).play("dedicated", pools, id -> "kafka-quorum-" + id);
+    new Renewals(drill).runScenarios("dedicated", pools, id -> "kafka-quorum-" + id);
   }
 }

@@ -21,8 +21,8 @@ class DedicatedDrill {
 
   @Test
   @Order(10)
-  void firstApply() {
-    drill.play("first apply with dedicated controllers", Restarts.none(), () -> {
+  void deploysClusterWithDedicatedControllers() {
+    drill.runScenario("first apply with dedicated controllers", Restarts.none(), () -> {
       drill.writeKafkaYaml("""
           version: %1$s
           nodePools:
@@ -36,26 +36,28 @@ class DedicatedDrill {
 
   @Test
   @Order(20)
-  void lostDiskOfTheActiveController() {
+  void recoversWhenActiveControllerLosesDisk() {
     String pod = CONTROLLER + drill.activeController(CONTROLLER + 0);
-    drill.play("lost disk of a dedicated controller, the active one", Restarts.of(pod), () -> {
-      drill.crashAndLoseDisk(pod);
-      drill.awaitStatus();
-      // A controller pod is ready once its port is open, which does not prove that it joined the
-      // quorum.
-      Wait.until(
-          pod + " has copied the metadata of the topic",
-          () -> !drill
-              .namespace()
-              .exec(pod, "kafka", "grep -l drill " + Drill.METADATA + "/*.log")
-              .isEmpty());
-    });
+    drill.runScenario(
+        "lost disk of a dedicated controller, the active one", Restarts.of(pod), () -> {
+          drill.crashAndLoseDisk(pod);
+          drill.awaitStatus();
+          // A controller pod is ready once its port is open, which does not prove that it joined
+          // the
+          // quorum.
+          Wait.until(
+              pod + " has copied the metadata of the topic",
+              () -> !drill
+                  .namespace()
+                  .exec(pod, "kafka", "grep -l drill " + Drill.METADATA + "/*.log")
+                  .isEmpty());
+        });
   }
 
   /** Checks the test harness itself: the client must detect deleted records. */
   @Test
   @Order(90)
-  void theClientNoticesLostRecords() {
+  void clientDetectsLostRecords() {
     drill.skipAfterFailure();
     drill.namespace().exec("kafka-0", "kafka", """
         echo '{"version": 1, "partitions": [{"topic": "drill", "partition": 0, "offset": 1}]}' >/tmp/first

@@ -28,8 +28,8 @@ import tools.jackson.databind.JsonNode;
 
 /**
  * A JUnit extension that manages the Kafka cluster {@code kafka} for one end-to-end test class, in
- * a namespace that is deleted afterwards. {@link #play} runs and verifies a scenario; the other
- * methods perform user actions.
+ * a namespace that is deleted afterwards. {@link #runScenario} runs and verifies a scenario; the
+ * other methods perform user actions.
  */
 final class Drill implements BeforeAllCallback, AfterAllCallback {
   /** The Kafka version of the clients, and the default version of the clusters. */
@@ -54,7 +54,7 @@ final class Drill implements BeforeAllCallback, AfterAllCallback {
   private final PodHistory history = new PodHistory();
   private final Thread removalAtExit = new Thread(this::deleteNamespaces);
   private Project project;
-  private Count ofStoppedClients = Count.NONE;
+  private Count stoppedClientsCount = Count.NONE;
   private int startedClients;
   private boolean hasFailed;
 
@@ -133,15 +133,15 @@ final class Drill implements BeforeAllCallback, AfterAllCallback {
    *
    * @return the combined count of all clients for this scenario
    */
-  Count play(String name, Restarts promised, Executable actions) {
+  Count runScenario(String name, Restarts promised, Executable actions) {
     skipAfterFailure();
     Instant start = Instant.now();
     String row = null;
     try {
       actions.execute();
       awaitRollout();
-      Count count = clients.stream().map(Client::count).reduce(ofStoppedClients, Count::plus);
-      ofStoppedClients = Count.NONE;
+      Count count = clients.stream().map(Client::count).reduce(stoppedClientsCount, Count::plus);
+      stoppedClientsCount = Count.NONE;
       row = Table.row(name, Duration.between(start, Instant.now()), count);
       assertTrue(count.acknowledged() > 0, "no client has written");
       assertEquals(0, count.lost(), "acknowledged records that were not read back");
@@ -168,7 +168,7 @@ final class Drill implements BeforeAllCallback, AfterAllCallback {
 
   /**
    * Skips the test if an earlier scenario failed. Call this before using the cluster outside
-   * {@link #play}.
+   * {@link #runScenario}.
    */
   void skipAfterFailure() {
     assumeFalse(hasFailed, "an earlier test on this cluster has failed");
@@ -246,7 +246,7 @@ final class Drill implements BeforeAllCallback, AfterAllCallback {
 
   /** Takes a client's final count for the current scenario, then deletes the client. */
   void stopClient(Client client) {
-    ofStoppedClients = ofStoppedClients.plus(client.count());
+    stoppedClientsCount = stoppedClientsCount.plus(client.count());
     clients.remove(client);
     client.delete();
   }

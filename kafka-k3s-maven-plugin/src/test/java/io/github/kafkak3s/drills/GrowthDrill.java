@@ -28,8 +28,8 @@ class GrowthDrill {
 
   @Test
   @Order(10)
-  void oneNodeBecomesThree() {
-    drill.play("first apply of one node", Restarts.none(), () -> {
+  void scalesFromOneNodeToThree() {
+    drill.runScenario("first apply of one node", Restarts.none(), () -> {
       drill.writeKafkaYaml("""
           version: %s
           validatingAdmissionPolicy: true
@@ -40,7 +40,7 @@ class GrowthDrill {
       drill.deploy();
       drill.startPlaintextClient();
     });
-    drill.play("one node becomes three", Restarts.of("kafka-0"), () -> {
+    drill.runScenario("one node becomes three", Restarts.of("kafka-0"), () -> {
       drill.project().sh("cp -R deploy/kafka one-node").orFail();
       drill.project().edit("replicas: 1", "replicas: 3");
       drill.deploy();
@@ -49,8 +49,8 @@ class GrowthDrill {
 
   @Test
   @Order(20)
-  void aRevertedGrowth() {
-    drill.play("a reverted growth", Restarts.none(), () -> {
+  void admissionPolicyRejectsRevertedScaleUp() {
+    drill.runScenario("a reverted growth", Restarts.none(), () -> {
       Command.Result revert = drill.project().sh("kubectl apply -k one-node");
       assertNotEquals(0, revert.status(), revert::toString);
       assertTrue(revert.errors().contains("denied request"), revert::toString);
@@ -66,8 +66,8 @@ class GrowthDrill {
 
   @Test
   @Order(30)
-  void transactionsThroughForward() {
-    drill.play("a Java producer with transactions through forward", Restarts.none(), () -> {
+  void transactionsWorkThroughForwardGoal() {
+    drill.runScenario("a Java producer with transactions through forward", Restarts.none(), () -> {
       try (Command forward =
           drill.project().startMvn("forward", "-Dkafka-k3s.forward.port=" + freePort())) {
         Wait.until(
@@ -103,16 +103,16 @@ class GrowthDrill {
    */
   @Test
   @Order(40)
-  void lostDisksOfTheFirstNodeAndOfTheLeader() {
+  void recoversWhenFirstNodeAndLeaderLoseDisks() {
     while (drill.activeController("kafka-1") == 0) {
-      drill.play(
+      drill.runScenario(
           "kafka-0 restarts, so that another controller leads",
           Restarts.of("kafka-0"),
           () -> drill.namespace().kubectl("delete", "pod", "kafka-0"));
     }
     int leader = drill.activeController("kafka-0");
     String remaining = "kafka-" + (3 - leader);
-    drill.play(
+    drill.runScenario(
         "grown cluster: lost disks of kafka-0 and of the last leader",
         Restarts.of("kafka-" + leader).andAnyOf("kafka-0"),
         () -> {

@@ -22,8 +22,8 @@ class KeptFilesDrill {
 
   @Test
   @Order(10)
-  void releasedBundle() {
-    drill.play("first apply of a released bundle with a patch", Restarts.none(), () -> {
+  void deploysReleasedBundleWithPatch() {
+    drill.runScenario("first apply of a released bundle with a patch", Restarts.none(), () -> {
       CaseFiles.texts(CaseFiles.group("released").resolve("patched-variable"))
           .forEach((file, text) -> drill
               .project()
@@ -37,8 +37,8 @@ class KeptFilesDrill {
 
   @Test
   @Order(20)
-  void newerDefaults() {
-    drill.play("rolling update from defaults 6 to 7", Restarts.rolling(), () -> {
+  void rollingUpdateAppliesNewerDefaults() {
+    drill.runScenario("rolling update from defaults 6 to 7", Restarts.rolling(), () -> {
       drill.project().add("restart: drill");
       String log = drill.deploy();
       assertTrue(log.contains("newer defaults are applied"), log);
@@ -49,9 +49,9 @@ class KeptFilesDrill {
 
   @Test
   @Order(30)
-  void tlsIsOpenedAndAContainerEnds() {
+  void containerRestartKeepsOldConfigWhileEnablingTls() {
     Restarts restarts = Restarts.of("kafka-1", "kafka-2").andAnyOf("kafka-0");
-    drill.play("adding TLS, step 1: a container ends before its turn", restarts, () -> {
+    drill.runScenario("adding TLS, step 1: a container ends before its turn", restarts, () -> {
       drill.project().add("tls: {secret: kafka-tls, plaintext: used}");
       drill.project().mvn("generate");
       drill.applySecrets();
@@ -71,8 +71,8 @@ class KeptFilesDrill {
 
   @Test
   @Order(40)
-  void tlsIsUsed() {
-    drill.play("adding TLS, step 2: nodes use it", Restarts.rolling(), () -> {
+  void switchesInterNodeTrafficToTls() {
+    drill.runScenario("adding TLS, step 2: nodes use it", Restarts.rolling(), () -> {
       drill.project().edit("plaintext: used", "plaintext: open");
       drill.deploy();
       String client = "bootstrap.servers=kafka-bootstrap:9095\nsecurity.protocol=SSL\n";
@@ -82,8 +82,8 @@ class KeptFilesDrill {
 
   @Test
   @Order(50)
-  void plaintextIsClosed() {
-    drill.play("adding TLS, step 3: plaintext is closed", Restarts.rolling(), () -> {
+  void closesPlaintextListeners() {
+    drill.runScenario("adding TLS, step 3: plaintext is closed", Restarts.rolling(), () -> {
       drill.stopClient(plaintext);
       drill.project().edit(", plaintext: open", "");
       drill.deploy();

@@ -28,9 +28,10 @@ class ListenerCertificateDrill {
 
   @Test
   @Order(10)
-  void firstApply() {
-    drill.play("first apply with a certificate for an external listener", Restarts.none(), () -> {
-      drill.writeKafkaYaml("""
+  void externalListenerServesItsOwnCertificate() {
+    drill.runScenario(
+        "first apply with a certificate for an external listener", Restarts.none(), () -> {
+          drill.writeKafkaYaml("""
           version: %s
           nodePools:
             kafka: {replicas: 1, %s}
@@ -45,20 +46,20 @@ class ListenerCertificateDrill {
           users:
             shop: {writes: [drill], reads: [drill]}
           """.formatted(Drill.KAFKA, Drill.SMALL, EXTERNAL, HOST));
-      drill.deploy();
-      drill.applySecrets();
-      String issued = issue();
-      drill.startClient(drill.namespace(), "kafka-user-shop");
-      drill.awaitRollout();
-      assertEquals(issued, served(EXTERNAL));
-      assertNotEquals(issued, served(INTERNAL));
-    });
+          drill.deploy();
+          drill.applySecrets();
+          String issued = issue();
+          drill.startClient(drill.namespace(), "kafka-user-shop");
+          drill.awaitRollout();
+          assertEquals(issued, served(EXTERNAL));
+          assertNotEquals(issued, served(INTERNAL));
+        });
   }
 
   @Test
   @Order(20)
-  void renewal() {
-    drill.play("the external listener's certificate is renewed", Restarts.none(), () -> {
+  void reloadsRenewedListenerCertificateWithoutRestart() {
+    drill.runScenario("the external listener's certificate is renewed", Restarts.none(), () -> {
       String internal = served(INTERNAL);
       String issued = issue();
       Wait.until("the listener has the new certificate", () -> issued.equals(served(EXTERNAL)));

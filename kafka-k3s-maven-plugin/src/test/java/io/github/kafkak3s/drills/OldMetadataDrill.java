@@ -15,8 +15,8 @@ class OldMetadataDrill {
 
   @Test
   @Order(10)
-  void firstApply() {
-    drill.play("first apply with metadataVersion 3.6", Restarts.none(), () -> {
+  void deploysClusterWithOldMetadataVersion() {
+    drill.runScenario("first apply with metadataVersion 3.6", Restarts.none(), () -> {
       drill.writeKafkaYaml("""
           version: %s
           metadataVersion: "3.6"
@@ -35,8 +35,9 @@ class OldMetadataDrill {
 
   @Test
   @Order(20)
-  void lostDisk() {
+  void recoversWhenNodeLosesDisk() {
     String pod = "kafka-" + (drill.activeController("kafka-0") + 1) % 3;
-    drill.play("metadataVersion 3.6: lost disk", Restarts.of(pod), () -> drill.loseDisks(pod));
+    drill.runScenario(
+        "metadataVersion 3.6: lost disk", Restarts.of(pod), () -> drill.loseDisks(pod));
   }
 }

@@ -41,14 +41,15 @@ final class Renewals {
    * Runs all scenarios on a new cluster. {@code controller} maps a controller's node id to its pod
    * name.
    */
-  void play(String what, String pools, IntFunction<String> controller) {
+  void runScenarios(String what, String pools, IntFunction<String> controller) {
     try {
-      drill.play(what + ": first apply with a certificate of minutes", Restarts.none(), () -> {
-        start(pools);
-      });
-      drill.play(
-          what + ": another authority in three steps", Restarts.none(), this::changeAuthority);
-      drill.play(
+      drill.runScenario(
+          what + ": first apply with a certificate of minutes", Restarts.none(), () -> {
+            start(pools);
+          });
+      drill.runScenario(
+          what + ": another authority in three steps", Restarts.none(), this::rotateCa);
+      drill.runScenario(
           what + ": renewals until the first certificate has expired", Restarts.none(), () -> {
             Wait.until(
                 "the first certificate has expired",
@@ -57,9 +58,10 @@ final class Renewals {
             System.out.println(
                 issuer.serialNumbers().size() + " certificates of " + Issuer.LIFETIME + " so far");
           });
-      drill.play(what + ": a key of another certificate", Restarts.none(), this::refuse);
+      drill.runScenario(
+          what + ": a key of another certificate", Restarts.none(), this::rejectMismatchedKey);
       String leader = controller.apply(drill.activeController(controller.apply(0)));
-      drill.play(
+      drill.runScenario(
           what + ": the active controller loses its disk after that",
           Restarts.of(leader),
           () -> drill.loseDisks(leader));
@@ -88,7 +90,7 @@ final class Renewals {
     first = issuer.issue(authority, Issuer.LIFETIME, trusted);
     timer.schedule(new Renewal(), 0, 2000);
     drill.apply();
-    Issuer.startClient(drill, secret("kafka-user-shop", "client\\.properties"), both());
+    Issuer.startClient(drill, secret("kafka-user-shop", "client\\.properties"), bothCasPem());
     drill.awaitRollout();
     // Issue another certificate now, so that it is at least as new as any that a pod started with.
     first = change(authority, trusted);
@@ -109,14 +111,14 @@ final class Renewals {
     }
   }
 
-  private void changeAuthority() throws GeneralSecurityException {
-    String both = both();
+  private void rotateCa() throws GeneralSecurityException {
+    String both = bothCasPem();
     change(authority, both);
     change(second, both);
     change(second, Identity.pem(second.certificate()));
   }
 
-  private String both() throws GeneralSecurityException {
+  private String bothCasPem() throws GeneralSecurityException {
     return Identity.pem(authority.certificate()) + Identity.pem(second.certificate());
   }
 
@@ -132,7 +134,7 @@ final class Renewals {
     return issued;
   }
 
-  private void refuse() throws GeneralSecurityException {
+  private void rejectMismatchedKey() throws GeneralSecurityException {
     synchronized (this) {
       issuer.issue(authority, Duration.ofDays(1), trusted);
     }

@@ -13,7 +13,7 @@ class RestartsTest {
   private final PodHistory history = new PodHistory();
 
   @Test
-  void newPodsAndNewContainersAreRestartsButTheFirstStartIsNone() {
+  void countsReplacedPodsAndContainerRestartsButNotFirstStart() {
     observe("kafka-0", "a", 0);
     observe("kafka-1", "b", 1);
     assertEquals(Map.of("kafka-0", 0, "kafka-1", 1), history.takeRestarts());
@@ -24,7 +24,7 @@ class RestartsTest {
   }
 
   @Test
-  void tooManyRestartsAndTooFewBreakAPromise() {
+  void reportsTooManyAndTooFewRestarts() {
     Map<String, Integer> seen = Map.of("kafka-0", 2, "kafka-1", 1, "kafka-3", 1);
     assertEquals(
         Set.of(

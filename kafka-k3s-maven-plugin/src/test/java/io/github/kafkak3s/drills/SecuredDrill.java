@@ -19,8 +19,8 @@ class SecuredDrill {
 
   @Test
   @Order(10)
-  void firstApply() {
-    drill.play("first apply with TLS and users", Restarts.none(), () -> {
+  void deploysClusterWithTlsAndUsers() {
+    drill.runScenario("first apply with TLS and users", Restarts.none(), () -> {
       drill.writeKafkaYaml("""
           version: %s
           validatingAdmissionPolicy: true
@@ -40,22 +40,23 @@ class SecuredDrill {
 
   @Test
   @Order(20)
-  void aDeploymentInAnotherNamespace() {
-    drill.play("a new user, and its Deployment in another namespace", Restarts.none(), () -> {
-      Namespace web = drill.createNamespace("web");
-      String user = "web: {writes: [drill], reads: [drill], namespace: " + web.name() + "}";
-      drill.project().edit("  users:\n", "  users:\n    " + user + "\n");
-      drill.deploy();
-      drill.applySecrets();
-      drill.awaitRollout();
-      drill.stopClient(drill.startClient(web, "kafka-user-web"));
-    });
+  void newUserConnectsFromAnotherNamespace() {
+    drill.runScenario(
+        "a new user, and its Deployment in another namespace", Restarts.none(), () -> {
+          Namespace web = drill.createNamespace("web");
+          String user = "web: {writes: [drill], reads: [drill], namespace: " + web.name() + "}";
+          drill.project().edit("  users:\n", "  users:\n    " + user + "\n");
+          drill.deploy();
+          drill.applySecrets();
+          drill.awaitRollout();
+          drill.stopClient(drill.startClient(web, "kafka-user-web"));
+        });
   }
 
   @Test
   @Order(30)
-  void rollingRestart() {
-    drill.play("rolling restart", Restarts.rolling(), () -> {
+  void rollingRestartLosesNoRecords() {
+    drill.runScenario("rolling restart", Restarts.rolling(), () -> {
       drill.project().add("restart: drill");
       drill.deploy();
     });
@@ -63,17 +64,17 @@ class SecuredDrill {
 
   @Test
   @Order(40)
-  void lostDiskOfABroker() {
+  void recoversWhenBrokerLosesDisk() {
     String pod = "kafka-" + (drill.activeController("kafka-0") + 1) % 3;
-    drill.play("lost disk of a broker", Restarts.of(pod), () -> drill.loseDisks(pod));
+    drill.runScenario("lost disk of a broker", Restarts.of(pod), () -> drill.loseDisks(pod));
   }
 
   /** The next leader needs the vote of the controller that lost its disk in the previous test. */
   @Test
   @Order(50)
-  void lostDiskOfTheActiveController() {
+  void recoversWhenActiveControllerLosesDisk() {
     String pod = "kafka-" + drill.activeController("kafka-0");
-    drill.play("lost disk of the active controller", Restarts.of(pod), () -> {
+    drill.runScenario("lost disk of the active controller", Restarts.of(pod), () -> {
       drill.crashAndLoseDisk(pod);
       drill.awaitStatus();
     });
@@ -81,8 +82,8 @@ class SecuredDrill {
 
   @Test
   @Order(90)
-  void deleteTypedTwice() {
-    drill.play("kubectl delete -k, typed twice, and the repair", Restarts.none(), () -> {
+  void admissionPolicyProtectsPvcsFromRepeatedDelete() {
+    drill.runScenario("kubectl delete -k, typed twice, and the repair", Restarts.none(), () -> {
       String claims = claims();
       for (int attempt = 0; attempt < 2; attempt++) {
         Command.Result deletion = drill.project().sh("kubectl delete -k deploy/kafka");

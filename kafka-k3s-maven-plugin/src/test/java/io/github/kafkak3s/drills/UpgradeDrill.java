@@ -17,8 +17,8 @@ class UpgradeDrill {
 
   @Test
   @Order(10)
-  void firstApply() {
-    drill.play("first apply of a bundle of 623fef81, Kafka 4.2", Restarts.none(), () -> {
+  void deploysBundleFromEarlierPlugin() {
+    drill.runScenario("first apply of a bundle of 623fef81, Kafka 4.2", Restarts.none(), () -> {
       drill.project().copyReleased("end-to-end");
       drill.apply();
       drill.applySecrets();
@@ -28,8 +28,8 @@ class UpgradeDrill {
 
   @Test
   @Order(20)
-  void anUpgradeOfThePluginRestartsNoPod() {
-    drill.play("plugin upgraded from 623fef81", Restarts.none(), () -> {
+  void pluginUpgradeRestartsNoPods() {
+    drill.runScenario("plugin upgraded from 623fef81", Restarts.none(), () -> {
       drill.project().mvn("check");
       drill.deploy();
       drill.awaitStatus();
@@ -39,8 +39,8 @@ class UpgradeDrill {
   /** The upgrade restarts all pods, so they also get the newest defaults. */
   @Test
   @Order(30)
-  void kafkaIsUpgraded() {
-    drill.play("Kafka 4.2 to 4.3, and defaults 7 to 8", Restarts.rolling(), () -> {
+  void upgradesKafkaWithRollingRestart() {
+    drill.runScenario("Kafka 4.2 to 4.3, and defaults 7 to 8", Restarts.rolling(), () -> {
       drill.project().edit("version: 4.2.2", "version: " + Drill.KAFKA);
       String log = drill.deploy();
       assertTrue(log.contains("node.jar has a ConfigMap of its own"), log);
@@ -49,8 +49,8 @@ class UpgradeDrill {
 
   @Test
   @Order(40)
-  void theMetadataVersionIsRaised() {
-    drill.play("metadataVersion 4.2 to 4.3", Restarts.none(), () -> {
+  void raisesMetadataVersionWithoutRestart() {
+    drill.runScenario("metadataVersion 4.2 to 4.3", Restarts.none(), () -> {
       assertMetadataVersion("4.2");
       drill.project().add("metadataVersion: \"4.3\"");
       drill.deploy();

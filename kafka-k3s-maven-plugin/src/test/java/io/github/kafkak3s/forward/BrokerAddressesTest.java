@@ -28,17 +28,17 @@ class BrokerAddressesTest {
         version);
   }
 
-  private static void assertBecomes(ApiMessage expected, ApiMessage response) {
+  private static void assertRewrittenTo(ApiMessage expected, ApiMessage response) {
     BrokerAddresses addresses = new BrokerAddresses();
     addresses.put(1, 9093);
-    assertTrue(BrokerAddresses.areIn(response.apiKey()));
-    byte[] changed = addresses.replaceIn(
+    assertTrue(BrokerAddresses.needsRewrite(response.apiKey()));
+    byte[] changed = addresses.rewrite(
         bytes(response).array(), response.apiKey(), response.highestSupportedVersion());
     assertEquals(bytes(expected), ByteBuffer.wrap(changed), response::toString);
   }
 
   @Test
-  void aNewLeaderIsAtItsPortOfThisMachine() {
+  void rewritesNewLeaderAddressToLocalPort() {
     List<BiFunction<String, Integer, ApiMessage>> responses = List.of(
         (host, port) -> {
           ProduceResponseData response = new ProduceResponseData();
@@ -70,16 +70,16 @@ class BrokerAddressesTest {
                   .setPort(port));
           return response;
         });
-    responses.forEach(each ->
-        assertBecomes(each.apply("127.0.0.1", 9093), each.apply("kafka-1.kafka.kafka.svc", 9092)));
+    responses.forEach(each -> assertRewrittenTo(
+        each.apply("127.0.0.1", 9093), each.apply("kafka-1.kafka.kafka.svc", 9092)));
   }
 
   /**
    * Produce must keep its version, because older versions do not add partitions to transactions.
    */
   @Test
-  void onlyFetchGetsAnOlderVersion() {
-    assertBecomes(versions(15), versions(18));
+  void capsFetchVersionButNotProduce() {
+    assertRewrittenTo(versions(15), versions(18));
   }
 
   private static ApiMessage versions(int fetch) {

@@ -33,7 +33,7 @@ class PortForwardTest {
   @TempDir
   private Path directory;
 
-  private boolean startsAgainAfter(String line) throws Exception {
+  private boolean restartsAfter(String line) throws Exception {
     Files.writeString(directory.resolve("said"), line + "\n");
     PortForward forward =
         new PortForward(List.of("sh", "-c", KUBECTL, directory.toString()), "kafka-0", 9092);
@@ -59,16 +59,16 @@ class PortForwardTest {
   }
 
   @Test
-  void aClientThatLeavesDisturbsNoOther() throws Exception {
-    assertFalse(startsAgainAfter("""
+  void keepsRunningWhenOneClientDisconnects() throws Exception {
+    assertFalse(restartsAfter("""
         E1225 18:33:19.847281   30532 portforward.go:391] "Unhandled Error" err="error copying from remote stream to local connection: write: broken pipe"
         E0614 17:12:16.778427  598436 portforward.go:398] error copying from local connection to remote stream: read: connection reset by peer"""));
   }
 
   @Test
-  void aPodThatIsGoneIsConnectedAgain() throws Exception {
+  void restartsWhenPodIsReplaced() throws Exception {
     assertTrue(
-        startsAgainAfter(
+        restartsAfter(
             "E0614 17:12:16.778427  598436 portforward.go:409] an error occurred forwarding 1 -> 9092: failed to find sandbox"));
   }
 }

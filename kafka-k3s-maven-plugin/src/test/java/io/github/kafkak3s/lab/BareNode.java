@@ -22,9 +22,9 @@ import java.util.stream.Stream;
  */
 final class BareNode {
   /** The exit code and output of a finished process. */
-  record Ended(int exit, String output) {
+  record ProcessResult(int exit, String output) {
     /** Returns whether the process failed and its output contains the given text. */
-    boolean refusedWith(String text) {
+    boolean failedWith(String text) {
       return exit != 0 && output.contains(text);
     }
 
@@ -90,7 +90,7 @@ final class BareNode {
 
   /** Formats the disk with the default test cluster ID. */
   BareNode format(String... more) throws IOException, InterruptedException {
-    Ended ended = tryFormat(BareNodes.CLUSTER_ID, more);
+    ProcessResult ended = tryFormat(BareNodes.CLUSTER_ID, more);
     if (ended.exit() != 0) {
       throw new IllegalStateException("format failed: " + ended);
     }
@@ -98,7 +98,8 @@ final class BareNode {
   }
 
   /** Runs {@code kafka-storage format} and returns the result, even if it fails. */
-  Ended tryFormat(String clusterId, String... more) throws IOException, InterruptedException {
+  ProcessResult tryFormat(String clusterId, String... more)
+      throws IOException, InterruptedException {
     List<String> words = new ArrayList<>(List.of(
         "kafka.tools.StorageTool",
         "format",
@@ -110,7 +111,7 @@ final class BareNode {
   }
 
   /** Runs a Kafka main class and waits for it to exit. */
-  Ended run(String heap, Map<String, String> environment, List<String> words)
+  ProcessResult run(String heap, Map<String, String> environment, List<String> words)
       throws IOException, InterruptedException {
     tools++;
     Path output = directory.resolve("tool-" + tools + ".log");
@@ -119,7 +120,7 @@ final class BareNode {
       tool.destroyForcibly();
       throw new IllegalStateException(words + " did not end in time");
     }
-    return new Ended(tool.exitValue(), Files.readString(output));
+    return new ProcessResult(tool.exitValue(), Files.readString(output));
   }
 
   /** Starts the node without waiting for it. */
@@ -142,13 +143,13 @@ final class BareNode {
   }
 
   /** Starts the node and waits until clients can connect. */
-  BareNode serve() throws IOException, InterruptedException {
+  BareNode startAndAwaitClientPort() throws IOException, InterruptedException {
     return start().awaitPort(BareNodes.CLIENT_PORT);
   }
 
   /** Waits until the node accepts connections on a port. */
   BareNode awaitPort(int port) throws IOException, InterruptedException {
-    await("port " + port, log -> answers(port));
+    await("port " + port, log -> acceptsConnections(port));
     return this;
   }
 
@@ -176,20 +177,20 @@ final class BareNode {
   }
 
   /** Waits until the process exits by itself. */
-  Ended awaitEnd() throws IOException, InterruptedException {
+  ProcessResult awaitExit() throws IOException, InterruptedException {
     if (!process.waitFor(SECONDS, TimeUnit.SECONDS)) {
       throw new IllegalStateException("still runs; log:\n" + tail());
     }
-    return new Ended(process.exitValue(), log());
+    return new ProcessResult(process.exitValue(), log());
   }
 
   /** Returns whether the process is running. */
-  boolean runs() {
+  boolean isRunning() {
     return process.isAlive();
   }
 
   /** Returns whether the node currently accepts connections on a port. */
-  boolean answers(int port) {
+  boolean acceptsConnections(int port) {
     try (Socket socket = new Socket()) {
       socket.connect(new InetSocketAddress(address, port), 1_000);
       return true;
@@ -223,7 +224,7 @@ final class BareNode {
       node.process.toHandle().destroy();
     }
     for (BareNode node : nodes) {
-      node.awaitEnd();
+      node.awaitExit();
     }
   }
 

@@ -31,7 +31,7 @@ final class BareNodes implements AutoCloseable {
    * Settings that make tests faster and lighter without affecting the behaviour under test: one
    * partition per internal topic and short session timeouts.
    */
-  static final List<String> SMALL = List.of(
+  static final List<String> FAST_TEST_SETTINGS = List.of(
       "log.cleaner.dedupe.buffer.size=2097152",
       "offsets.topic.num.partitions=1",
       "transaction.state.log.num.partitions=1",
@@ -71,7 +71,7 @@ final class BareNodes implements AutoCloseable {
   }
 
   /** Returns whether the Kafka release is at least the given minor version, such as {@code 4.1}. */
-  boolean since(String line) {
+  boolean isAtLeast(String line) {
     return Reproduces.Releases.compare(release, line) >= 0;
   }
 
@@ -95,12 +95,12 @@ final class BareNodes implements AutoCloseable {
   }
 
   /** Shortens the broker registration timeout from 60 s to 15 s. */
-  static BareOptions impatient(BareOptions options) {
+  static BareOptions withShortRegistrationTimeout(BareOptions options) {
     return options.with("initial.broker.registration.timeout.ms", "15000");
   }
 
   private BareOptions options(int id, String roles, int... voters) {
-    return new BareOptions(SMALL)
+    return new BareOptions(FAST_TEST_SETTINGS)
         .with("process.roles", roles)
         .with("node.id", Integer.toString(id))
         .with("controller.listener.names", "CONTROLLER")
@@ -149,7 +149,7 @@ final class BareNodes implements AutoCloseable {
             "-Xmx128m", LabClientMain.class.getName(), List.of(bootstrap, bootstrap), log),
         log);
     clients.add(client);
-    client.patience(60);
+    client.setTimeoutSeconds(60);
     client.with(
         "default.api.timeout.ms=10000",
         "request.timeout.ms=8000",

@@ -199,7 +199,7 @@ class CertificateRenewalConsequences {
   private static void assertOutlivesExpiry(String release, Renewal renewal) throws Exception {
     try (BareNodes lab = BareNodes.of(release)) {
       LabClient client = lab.client(VOTERS);
-      client.patience(150);
+      client.setTimeoutSeconds(150);
       BareNode killed = expire(lab, renewal, client);
       client.with("default.api.timeout.ms=120000", "delivery.timeout.ms=120000");
       client.createTopic("after", 1, 1);
@@ -210,22 +210,22 @@ class CertificateRenewalConsequences {
   }
 
   @Reproduces({})
-  void passwordsBetweenControllersNeedNoRestart(String release) throws Exception {
+  void renewalNeedsNoRestartWithSaslBetweenControllers(String release) throws Exception {
     assertOutlivesExpiry(release, Renewal.ALTERED_WITH_PASSWORD);
   }
 
   @Reproduces({})
-  void anEngineFactoryNeedsNoRestart(String release) throws Exception {
+  void renewalNeedsNoRestartWithCustomEngineFactory(String release) throws Exception {
     assertOutlivesExpiry(release, Renewal.ENGINE_FACTORY);
   }
 
   @Reproduces({})
-  void certificatesBetweenControllersNeedOne(String release) throws Exception {
+  void renewalNeedsRestartWithMtlsBetweenControllers(String release) throws Exception {
     try (BareNodes lab = BareNodes.of(release)) {
       LabClient client = lab.client(VOTERS);
       expire(lab, Renewal.ALTERED, client);
       client.with("default.api.timeout.ms=60000");
-      String refusal = client.refusal("create", "after");
+      String refusal = client.expectFailure("create", "after");
       assertTrue(refusal.contains("Timeout"), refusal);
     }
   }

@@ -76,11 +76,11 @@ class CompanionsConsequences {
   }
 
   @Test
-  void streams() throws Exception {
+  void streamsNeedsExactlyTheGeneratedAcls() throws Exception {
     List<Path> jars = new ArrayList<>(Classpath.of("companions").jars());
     String path = jars.stream().map(Path::toString).collect(Collectors.joining(File.pathSeparator));
     String source = edited(
-        PageFiles.ofCompanions().get("Totals.java"),
+        PageFiles.ofEcosystemTools().get("Totals.java"),
         "Path.of(\"/etc/kafka-client/client.properties\")",
         "Path.of(args[1])",
         "APPLICATION_ID_CONFIG, \"totals\")",
@@ -108,7 +108,7 @@ class CompanionsConsequences {
           @Override
           public boolean works(EmittedCluster cluster, String user) throws Exception {
             LabClient ops = cluster.as(cluster.client("kafka-user-ops"));
-            ops.patience(1);
+            ops.setTimeoutSeconds(1);
             ops.produce("orders", 1);
             return ops.consume("totals", "ops", 1) == 1;
           }
@@ -116,7 +116,7 @@ class CompanionsConsequences {
   }
 
   @Test
-  void connect() throws Exception {
+  void connectNeedsExactlyTheGeneratedAcls() throws Exception {
     List<Path> jars = new ArrayList<>(Classpath.of("companions").jars());
     Path plugin = jars.stream()
         .filter(jar -> jar.endsWith("connect-file-4.3.1.jar"))

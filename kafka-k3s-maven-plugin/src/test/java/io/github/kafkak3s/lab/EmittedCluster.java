@@ -256,7 +256,7 @@ final class EmittedCluster implements AutoCloseable {
         .replace("://:", "://" + (bindsNames ? node.host() : address(pod)) + ":")
         .replace(DISKS, disks);
     BareOptions options = new BareOptions(text.lines().toList());
-    for (String small : BareNodes.SMALL) {
+    for (String small : BareNodes.FAST_TEST_SETTINGS) {
       int equals = small.indexOf('=');
       options = options.with(small.substring(0, equals), small.substring(equals + 1));
     }
@@ -288,7 +288,7 @@ final class EmittedCluster implements AutoCloseable {
     Path committed = machine.directory().resolve("ca.crt");
     SecretDirectory directory = new SecretDirectory(
         secrets(), cluster, new CommittedAuthority(committed, Files.exists(committed), false));
-    if (directory.lacksThoseOfCluster()) {
+    if (directory.mustFetchFirst()) {
       assertThrows(GeneralSecurityException.class, directory::complete);
       Path log = log("fetch");
       Process shell = machine.launch(
@@ -314,7 +314,7 @@ final class EmittedCluster implements AutoCloseable {
     for (String key : List.of("tls.crt", "tls.key", "ca.crt")) {
       write("k3s-tls/" + key, value(security.secretName(), key));
     }
-    for (User user : security.present()) {
+    for (User user : security.presentUsers()) {
       if (security.hasPasswords()) {
         String name = User.secretName(cluster.name(), user.name());
         write("k3s-passwords/" + user.name(), value(name, "password"));
@@ -326,7 +326,7 @@ final class EmittedCluster implements AutoCloseable {
    * Deletes the local Secret files to simulate a fresh clone. A stub {@code kubectl get} still
    * returns them in the API server's format.
    */
-  void cloneAfresh() throws IOException {
+  void simulateFreshClone() throws IOException {
     Files.createDirectory(inCluster());
     for (File file : secrets().toFile().listFiles((directory, name) -> name.endsWith(".yaml"))) {
       YamlNode secret = read(Files.readString(file.toPath()));
@@ -413,7 +413,7 @@ final class EmittedCluster implements AutoCloseable {
 
   /** Formats a new pod's empty disk by running the bundle's script. */
   void format(String pod) throws Exception {
-    BareNode.Ended ended = init(pod).await();
+    BareNode.ProcessResult ended = init(pod).await();
     assertEquals(0, ended.exit(), ended::toString);
   }
 
@@ -510,7 +510,7 @@ final class EmittedCluster implements AutoCloseable {
       }
       List<String> command =
           machine.command("-Xmx64m", "io.github.kafkak3s.provision.Provision", arguments);
-      BareNode.Ended ended = run(command, log("provision"));
+      BareNode.ProcessResult ended = run(command, log("provision"));
       for (int run = 1; !FINAL.contains(ended.exit()) && run < MAX_RUNS; run++) {
         ended = run(command, log("provision"));
       }
@@ -521,11 +521,11 @@ final class EmittedCluster implements AutoCloseable {
     return said;
   }
 
-  private BareNode.Ended run(List<String> command, Path log) {
+  private BareNode.ProcessResult run(List<String> command, Path log) {
     try {
       provisioning = machine.launch(command, machine.directory(), Map.of(), log);
       int exit = provisioning.onExit().orTimeout(15, TimeUnit.MINUTES).join().exitValue();
-      return new BareNode.Ended(exit, Files.readString(log));
+      return new BareNode.ProcessResult(exit, Files.readString(log));
     } catch (IOException e) {
       throw new UncheckedIOException(e);
     }
@@ -569,11 +569,11 @@ final class EmittedCluster implements AutoCloseable {
   }
 
   /** Starts an external client that resolves only the names in the given hosts file lines. */
-  LabClient outside(List<String> names) throws IOException {
+  LabClient externalClient(List<String> names) throws IOException {
     Path hosts = Files.write(machine.directory().resolve("hosts-outside"), names);
     Path log = log("outside");
     String main = LabClientMain.class.getName();
-    return new LabClient(machine.startOutside(hosts, main, List.of("", ""), log), log);
+    return new LabClient(machine.startExternalClient(hosts, main, List.of("", ""), log), log);
   }
 
   /** Returns a Secret's client config with the password replaced by a wrong password. */

@@ -13,7 +13,7 @@ import io.github.kafkak3s.brokers.local.LocalSettings;
 import io.github.kafkak3s.brokers.local.LocalSettings.Addressing;
 import io.github.kafkak3s.brokers.local.PodHandle.State;
 import io.github.kafkak3s.brokers.rehearse.Rehearsal;
-import io.github.kafkak3s.brokers.rehearse.Rehearsal.Actor;
+import io.github.kafkak3s.brokers.rehearse.Rehearsal.PodInfo;
 import io.github.kafkak3s.brokers.rehearse.Rehearsal.Traffic;
 import io.github.kafkak3s.brokers.rehearse.Rehearsal.Verdict;
 import io.github.kafkak3s.brokers.rehearse.RehearsalRun;
@@ -63,7 +63,7 @@ class EmittedFilesBootKafkaTest {
   /**
    * The expected local changes. Brokers report local values for these instead of generated values.
    */
-  private static final Set<String> DIFFERENT = Set.of(
+  private static final Set<String> EXPECTED_LOCAL_CHANGES = Set.of(
       "listeners",
       "log.dirs",
       "metadata.log.dir",
@@ -108,19 +108,19 @@ class EmittedFilesBootKafkaTest {
 
   @ParameterizedTest(name = "{0} on Kafka {1}")
   @MethodSource("cases")
-  void makeTheClusterThatTheyDescribe(String caseName, String release) throws Exception {
+  void clusterMatchesKafkaYaml(String caseName, String release) throws Exception {
     Path files = LabBundles.bundle(caseName, release);
-    try (LocalCluster cluster = prepare(LocalBundles.observed(files), release)) {
-      LocalBundles.serve(cluster);
-      assertDescribed(cluster, files, EXPECTED.get(caseName));
+    try (LocalCluster cluster = prepare(LocalBundles.loadModel(files), release)) {
+      LocalBundles.startAndAwaitReady(cluster);
+      assertMatchesKafkaYaml(cluster, files, EXPECTED.get(caseName));
     }
   }
 
   /** Runs a rehearsal, a config check, a disk loss and a shutdown on one three-node cluster. */
   @Test
-  void makeAClusterThatLastsThroughUpdatesAndALostDisk() throws Exception {
+  void clusterSurvivesRollingUpdateAndDiskLoss() throws Exception {
     Path files = LabBundles.bundle("three-combined");
-    ManifestModel bundle = LocalBundles.observed(files);
+    ManifestModel bundle = LocalBundles.loadModel(files);
     List<ProcessHandle> children;
     try (LocalCluster cluster = prepare(bundle, LabBundles.RELEASE)) {
       assertHolds(RehearsalRun.run(
@@ -130,7 +130,7 @@ class EmittedFilesBootKafkaTest {
           new RehearsalSettings(
               EnumSet.of(Step.FORM, Step.TOPICS, Step.ROLL, Step.VERIFY), Duration.ofMinutes(20)),
           (line, isMilestone) -> {}));
-      assertDescribed(cluster, files, EXPECTED.get("three-combined"));
+      assertMatchesKafkaYaml(cluster, files, EXPECTED.get("three-combined"));
       LocalPod pod = cluster.pods().get(0);
       pod.kill();
       assertEquals(State.DOWN, pod.state());
@@ -160,7 +160,7 @@ class EmittedFilesBootKafkaTest {
     assertTrue(traffic.read() >= traffic.acknowledged(), traffic::toString);
     assertEquals(0, traffic.lost());
     Timeline timeline = rehearsal.timeline();
-    for (Actor pod : rehearsal.pods()) {
+    for (PodInfo pod : rehearsal.pods()) {
       List<String> states = timeline.spans().stream()
           .filter(span -> span.pod().equals(pod.name()))
           .map(Span::state)
@@ -179,10 +179,10 @@ class EmittedFilesBootKafkaTest {
         timeline.latencies().stream().mapToLong(Latency::count).sum());
   }
 
-  private void assertDescribed(LocalCluster cluster, Path files, Expected expected)
+  private void assertMatchesKafkaYaml(LocalCluster cluster, Path files, Expected expected)
       throws Exception {
     assertTrue(
-        DIFFERENT.containsAll(replaced(cluster)),
+        EXPECTED_LOCAL_CHANGES.containsAll(replaced(cluster)),
         () -> "the bundle is not run as it is: " + replaced(cluster));
     Map<String, Properties> emitted = emitted(files);
     Path log = run.resolve("client.log");
@@ -290,7 +290,7 @@ class EmittedFilesBootKafkaTest {
     Map<String, String> expected = new TreeMap<>();
     Map<String, String> actual = new TreeMap<>();
     for (String name : file.stringPropertyNames()) {
-      if (!DIFFERENT.contains(name)) {
+      if (!EXPECTED_LOCAL_CHANGES.contains(name)) {
         expected.put(name, file.getProperty(name));
         actual.put(name, effective.containsKey(name) ? effective.get(name).value() : "(unknown)");
       }

@@ -45,7 +45,7 @@ class FormingConsequences {
       InitContainer init = inits.get(i);
       started.add(CompletableFuture.runAsync(() -> {
         try {
-          BareNode.Ended ended = init.await();
+          BareNode.ProcessResult ended = init.await();
           assertEquals(0, ended.exit(), ended::toString);
           node.start();
         } catch (Exception e) {
@@ -97,7 +97,7 @@ class FormingConsequences {
   @Reproduces(
       value = {},
       from = "4.1")
-  void formsAndGetsOverLostDisks(String release) throws Exception {
+  void formsAndRecoversFromDiskLoss(String release) throws Exception {
     System.out.println("Kafka " + release);
     try (EmittedCluster cluster = EmittedCluster.of(release, yaml(release, 3))) {
       long begin = System.nanoTime();
@@ -118,9 +118,9 @@ class FormingConsequences {
       cluster.node(away).kill();
       cluster.node(lost).kill().loseDisk();
       InitContainer init = cluster.init(lost);
-      init.awaitWords("has an empty disk, and waits until the others have a leader");
+      init.awaitLastLine("has an empty disk, and waits until the others have a leader");
       Thread.sleep(10_000);
-      assertTrue(init.runs(), init.log());
+      assertTrue(init.isRunning(), init.log());
       begin = System.nanoTime();
       cluster.node(away).start();
       start(cluster, List.of(lost), List.of(init));
@@ -133,7 +133,7 @@ class FormingConsequences {
   @Reproduces(
       value = {},
       from = "4.1")
-  void controllersWithAnOldMetadataVersionGetOverALostDisk(String release) throws Exception {
+  void controllersWithOldMetadataVersionRecoverFromDiskLoss(String release) throws Exception {
     String old = yaml(release, 3)
             .replace(
                 "{kafka: {",
@@ -144,7 +144,7 @@ class FormingConsequences {
       EmittedCluster.awaitReady(cluster.node("kafka-0"));
       EmittedCluster.awaitReady(cluster.node("kafka-1"));
       cluster.node("kafka-2").kill().loseDisk();
-      BareNode.Ended ended = cluster.init("kafka-2").await();
+      BareNode.ProcessResult ended = cluster.init("kafka-2").await();
       assertEquals(0, ended.exit(), ended::toString);
       assertTrue(ended.output().contains("the other controllers run and have all metadata"));
     }
@@ -154,14 +154,14 @@ class FormingConsequences {
   @Reproduces(
       value = {},
       from = "4.1")
-  void aLeaderThatIsIdleNeedsANewTopic(String release) throws Exception {
+  void formatWaitsForNewTopicWhenLeaderIsIdle(String release) throws Exception {
     String idle = yaml(release, 3) + "  config: {metadata.max.idle.interval.ms: 0}\n";
     try (EmittedCluster cluster = EmittedCluster.of(release, idle)) {
       start(cluster, THREE);
       String pod = leader(cluster).equals("kafka-0") ? "kafka-1" : "kafka-0";
       cluster.node(pod).stop().loseDisk();
       InitContainer init = cluster.init(pod);
-      init.awaitWords("waits until the leader appends a record, .* or for a new topic");
+      init.awaitLastLine("waits until the leader appends a record, .* or for a new topic");
       LabClient client = cluster.as(cluster.plainClient(9092));
       client.createTopic("new", 1, 2);
       start(cluster, List.of(pod), List.of(init));
@@ -173,7 +173,7 @@ class FormingConsequences {
   @Reproduces(
       value = {},
       from = "4.1")
-  void formsAlsoWhereInitContainersAreKilled(String release) throws Exception {
+  void formsWhenInitContainerIsKilled(String release) throws Exception {
     System.out.println("Kafka " + release);
     try (EmittedCluster cluster = EmittedCluster.of(release, yaml(release, 3))) {
       List<InitContainer> inits = new ArrayList<>();
@@ -181,7 +181,7 @@ class FormingConsequences {
         inits.add(cluster.init(pod));
         Thread.sleep(5_000);
       }
-      inits.get(1).awaitWords("formats its disk: all controllers have empty disks");
+      inits.get(1).awaitLastLine("formats its disk: all controllers have empty disks");
       inits.get(1).kill();
       long begin = System.nanoTime();
       inits.set(1, cluster.init(THREE.get(1)));
@@ -196,7 +196,7 @@ class FormingConsequences {
   @Reproduces(
       value = {},
       from = "4.1")
-  void aLostMajorityTakesOneCommand(String release) throws Exception {
+  void recoversFromLostMajorityAfterManualApproval(String release) throws Exception {
     System.out.println("Kafka " + release);
     try (EmittedCluster cluster = EmittedCluster.of(release, yaml(release, 3))) {
       start(cluster, THREE);
@@ -214,10 +214,10 @@ class FormingConsequences {
         inits.add(cluster.init(pod));
       }
       for (InitContainer init : inits) {
-        init.awaitWords("waits until the others have a leader");
+        init.awaitLastLine("waits until the others have a leader");
       }
       Thread.sleep(20_000);
-      assertTrue(inits.stream().allMatch(InitContainer::runs));
+      assertTrue(inits.stream().allMatch(InitContainer::isRunning));
       long begin = System.nanoTime();
       Files.createFile(cluster.node(lost.get(0)).disk().resolve("may-format"));
       start(cluster, lost, inits);
@@ -243,7 +243,7 @@ class FormingConsequences {
   @Reproduces(
       value = {},
       from = "4.1")
-  void aGrownClusterGetsOverLostDisks(String release) throws Exception {
+  void scaledUpClusterRecoversFromDiskLoss(String release) throws Exception {
     System.out.println("Kafka " + release);
     String three = yaml(release, 3);
     try (EmittedCluster cluster = EmittedCluster.growing(release, yaml(release, 1), three)) {

@@ -49,14 +49,14 @@ class GrowthConsequences {
   @Reproduces(
       value = {},
       from = "4.1")
-  void oneNodeBecomesThree(String release) throws Exception {
+  void scalesFromOneNodeToThree(String release) throws Exception {
     grow(release, "", cluster -> cluster.plainClient(9092));
   }
 
   @Reproduces(
       value = {},
       from = "4.1")
-  void oneSecuredNodeBecomesThree(String release) throws Exception {
+  void scalesSecuredClusterFromOneNodeToThree(String release) throws Exception {
     grow(release, SECURED, cluster -> cluster.client("kafka-user-ops"));
   }
 
@@ -164,7 +164,7 @@ class GrowthConsequences {
   @Reproduces(
       value = {},
       from = "4.1")
-  void threeNodesBecomeFive(String release) throws Exception {
+  void scalesFromThreeNodesToFive(String release) throws Exception {
     String three = yaml(release, 3).replace("bootstrap: false", "bootstrap: true");
     try (EmittedCluster cluster = EmittedCluster.growing(release, three, yaml(release, 5))) {
       cluster.boot();
@@ -186,7 +186,7 @@ class GrowthConsequences {
   @Reproduces(
       value = {},
       from = "4.1")
-  void fiveNodesBecomeThreeAgain(String release) throws Exception {
+  void scalesBackFromFiveNodesToThree(String release) throws Exception {
     LabKubectl.assumeTools(release);
     String three = yaml(release, 3).replace("bootstrap: false", "bootstrap: true");
     try (EmittedCluster cluster = EmittedCluster.growing(release, three, yaml(release, 5))) {
@@ -218,7 +218,8 @@ class GrowthConsequences {
   }
 
   /** Returns a kafka.yaml with dedicated controllers and brokers. */
-  private static String apart(String release, boolean forms, int controllers, int brokers) {
+  private static String dedicatedRolesYaml(
+      String release, boolean forms, int controllers, int brokers) {
     return yaml(release, 1)
         .replace("bootstrap: true", "bootstrap: " + forms)
         .replace(
@@ -231,10 +232,10 @@ class GrowthConsequences {
   @Reproduces(
       value = {},
       from = "4.1")
-  void controllersOfTheirOwnBecomeThree(String release) throws Exception {
-    String three = apart(release, false, 3, 3);
+  void scalesDedicatedControllersToThree(String release) throws Exception {
+    String three = dedicatedRolesYaml(release, false, 3, 3);
     try (EmittedCluster cluster =
-        EmittedCluster.growing(release, apart(release, true, 1, 3), three)) {
+        EmittedCluster.growing(release, dedicatedRolesYaml(release, true, 1, 3), three)) {
       cluster.boot();
       LiveTraffic traffic = cluster.write("live", cluster.plainClient(9092));
       cluster.change(three);
@@ -253,10 +254,10 @@ class GrowthConsequences {
 
   /** The quorum does not change, so this works on every release. */
   @Reproduces({})
-  void brokersOfTheirOwnBecomeThree(String release) throws Exception {
-    String three = apart(release, false, 1, 3);
+  void scalesDedicatedBrokersToThree(String release) throws Exception {
+    String three = dedicatedRolesYaml(release, false, 1, 3);
     try (EmittedCluster cluster =
-        EmittedCluster.growing(release, apart(release, true, 1, 1), three)) {
+        EmittedCluster.growing(release, dedicatedRolesYaml(release, true, 1, 1), three)) {
       cluster.boot();
       LabClient client = cluster.as(cluster.plainClient(9092));
       client.createTopic("old", 12, 1);

@@ -17,7 +17,7 @@ import java.util.Properties;
  */
 class ImageConsequences {
   /** The wrapper's exit status and the server properties that it wrote. */
-  private record SetUp(BareNode.Ended ended, Properties options) {}
+  private record SetUp(BareNode.ProcessResult ended, Properties options) {}
 
   private static SetUp setUp(BareNodes nodes, List<String> mounted, Map<String, String> variables)
       throws Exception {
@@ -25,8 +25,8 @@ class ImageConsequences {
     Path stock = Files.createDirectories(nodes.root().resolve("stock"));
     Path mount = Files.createDirectories(nodes.root().resolve("mount"));
     Path made = Files.createDirectories(nodes.root().resolve("made"));
-    String logging = nodes.since("4.0") ? "log4j2.yaml" : "log4j.properties";
-    String tools = nodes.since("4.0") ? "tools-log4j2.yaml" : "tools-log4j.properties";
+    String logging = nodes.isAtLeast("4.0") ? "log4j2.yaml" : "log4j.properties";
+    String tools = nodes.isAtLeast("4.0") ? "tools-log4j2.yaml" : "tools-log4j.properties";
     for (String file : List.of("server.properties", logging, tools)) {
       Files.write(stock.resolve(file), List.of("# stock"));
     }
@@ -35,7 +35,7 @@ class ImageConsequences {
     }
     Map<String, String> environment = new LinkedHashMap<>(variables);
     environment.put("CLUSTER_ID", BareNodes.CLUSTER_ID);
-    BareNode.Ended ended = node.run(
+    BareNode.ProcessResult ended = node.run(
         "-Xmx96m",
         environment,
         List.of(
@@ -65,7 +65,7 @@ class ImageConsequences {
   }
 
   @Reproduces("KK4010")
-  void underscoresMakeAnotherOption(String release) throws Exception {
+  void singleUnderscoreMapsToDotAndTripleToHyphen(String release) throws Exception {
     try (BareNodes nodes = BareNodes.of(release)) {
       String name = "KAFKA_LISTENER_NAME_CLIENT_SCRAM_SHA_512_SASL_JAAS_CONFIG";
       String right = "KAFKA_LISTENER_NAME_CLIENT_SCRAM___SHA___512_SASL_JAAS_CONFIG";
@@ -78,7 +78,7 @@ class ImageConsequences {
   }
 
   @Reproduces("KK4011")
-  void variablesOfAServiceReplaceTheStockConfiguration(String release) throws Exception {
+  void serviceVariablesReplaceDefaultConfig(String release) throws Exception {
     try (BareNodes nodes = BareNodes.of(release)) {
       SetUp alone = setUp(nodes, List.of(), Map.of("KAFKA_SERVICE_HOST", "10.43.7.9"));
       assertEquals(Map.of("service.host", "10.43.7.9"), alone.options());
@@ -87,7 +87,7 @@ class ImageConsequences {
   }
 
   @Reproduces("KK4011")
-  void variablesOfAServiceAreAddedToTheFile(String release) throws Exception {
+  void serviceVariablesAreAddedToMountedFile(String release) throws Exception {
     try (BareNodes nodes = BareNodes.of(release)) {
       SetUp beside =
           setUp(nodes, nodes.combined(0, 0).lines(), Map.of("KAFKA_SERVICE_HOST", "10.43.7.9"));

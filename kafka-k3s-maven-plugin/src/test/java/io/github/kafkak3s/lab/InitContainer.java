@@ -79,15 +79,15 @@ final class InitContainer {
   }
 
   /** Returns whether the script is still running. */
-  boolean runs() {
+  boolean isRunning() {
     return process.isAlive();
   }
 
   /** Waits until the last output line matches a pattern. */
-  void awaitWords(String pattern) throws IOException, InterruptedException {
+  void awaitLastLine(String pattern) throws IOException, InterruptedException {
     long end = System.nanoTime() + TimeUnit.SECONDS.toNanos(SECONDS);
     while (!log().lines().reduce("", (before, last) -> last).matches(".*" + pattern + ".*")) {
-      if (!runs() || System.nanoTime() > end) {
+      if (!isRunning() || System.nanoTime() > end) {
         throw new IllegalStateException("no output matched " + pattern + ":\n" + log());
       }
       Thread.sleep(100);
@@ -95,11 +95,11 @@ final class InitContainer {
   }
 
   /** Waits until the script exits. */
-  BareNode.Ended await() throws IOException, InterruptedException {
+  BareNode.ProcessResult await() throws IOException, InterruptedException {
     if (!process.waitFor(SECONDS, TimeUnit.SECONDS)) {
       throw new IllegalStateException("the script is still running:\n" + log());
     }
-    return new BareNode.Ended(process.exitValue(), log());
+    return new BareNode.ProcessResult(process.exitValue(), log());
   }
 
   /** Kills the script and its child processes. */

@@ -24,24 +24,24 @@ class InterruptedGrowthConsequences {
       value = {},
       from = "4.1")
   void kafka0IsKilledAtEachStep(String release) throws Exception {
-    growWithout("kafka-0", release);
+    scaleUpWhileKilling("kafka-0", release);
   }
 
   @Reproduces(
       value = {},
       from = "4.1")
   void kafka1IsKilledAtEachStep(String release) throws Exception {
-    growWithout("kafka-1", release);
+    scaleUpWhileKilling("kafka-1", release);
   }
 
   @Reproduces(
       value = {},
       from = "4.1")
   void kafka2IsKilledAtEachStep(String release) throws Exception {
-    growWithout("kafka-2", release);
+    scaleUpWhileKilling("kafka-2", release);
   }
 
-  private static void growWithout(String victim, String release) throws Exception {
+  private static void scaleUpWhileKilling(String victim, String release) throws Exception {
     String three = GrowthConsequences.yaml(release, 3);
     try (EmittedCluster cluster =
         EmittedCluster.growing(release, GrowthConsequences.yaml(release, 1), three)) {

@@ -40,15 +40,15 @@ class JsonLogTest {
 
   @ParameterizedTest
   @MethodSource("releases")
-  void everyEventIsAnObjectInOneLine(String release) throws Exception {
+  void logsEachEventAsSingleLineJson(String release) throws Exception {
     ManifestModel bundle =
-        LocalBundles.observed(GoldenBundles.deploy("own-certificate").resolve("kafka"));
+        LocalBundles.loadModel(GoldenBundles.deploy("own-certificate").resolve("kafka"));
     try (LocalCluster cluster = LocalCluster.prepare(
         bundle,
         bundle.clusters().get(0),
         LocalBundles.jarsWithTests(release),
         new LocalSettings(run, Addressing.OWN_PORTS, Optional.empty(), true))) {
-      LocalBundles.serve(cluster);
+      LocalBundles.startAndAwaitReady(cluster);
       LocalPod pod = cluster.pods().get(0);
       assertTrue(pod.endpoints().containsKey("HOME"), () -> pod.endpoints().toString());
       String log = Files.readString(pod.log());

@@ -38,7 +38,7 @@ class K8sModelsTest {
 
   @ParameterizedTest
   @MethodSource("bundles")
-  void takeEveryDocument(Path bundle) throws Exception {
+  void acceptsEveryGeneratedManifest(Path bundle) throws Exception {
     List<Manifest> manifests = Manifest.of(bundle);
     assertFalse(manifests.isEmpty(), "a bundle has objects");
     for (Manifest manifest : manifests) {
@@ -72,7 +72,7 @@ class K8sModelsTest {
         "apiVersion: apps/v1 | apiVersion: v1 | apiVersion",
         "kind: StatefulSet | kind: Statefulset | Statefulset",
       })
-  void refuseAWrongOne(String good, String bad, String word) throws Exception {
+  void rejectsInvalidManifest(String good, String bad, String word) throws Exception {
     String text = Manifest.of(LabBundles.bundle("three-combined")).stream()
         .filter(manifest -> manifest.is("StatefulSet"))
         .findFirst()

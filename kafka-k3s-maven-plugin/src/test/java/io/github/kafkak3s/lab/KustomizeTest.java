@@ -20,12 +20,12 @@ class KustomizeTest {
 
   @ParameterizedTest
   @MethodSource("io.github.kafkak3s.lab.LabBundles#everyBundle")
-  void buildsTheFiles(Path bundle) throws Exception {
+  void buildsBundleUnchanged(Path bundle) throws Exception {
     Kustomize.assertBuildsItsFiles(bundle);
   }
 
   @Test
-  void isNoticedWhenItChangesOrWarns(@TempDir Path directory) throws Exception {
+  void detectsChangedObjectsAndWarnings(@TempDir Path directory) throws Exception {
     for (Manifest manifest : Manifest.of(LabBundles.bundle("one-combined"))) {
       Files.writeString(directory.resolve(manifest.path().getFileName()), manifest.text());
     }

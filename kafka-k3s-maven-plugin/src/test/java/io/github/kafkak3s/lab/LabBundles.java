@@ -50,7 +50,7 @@ public final class LabBundles {
 
   /** Returns the bundle directory of a case, compiled for the given release. */
   public static Path bundle(String caseName, String release) throws IOException {
-    Path base = CaseFiles.own("lab-bundles").resolve(caseName + "-" + release);
+    Path base = CaseFiles.forkDirectory("lab-bundles").resolve(caseName + "-" + release);
     return compile(base, Map.of("kafka.yaml", kafkaYaml(caseName, release)));
   }
 
@@ -77,7 +77,7 @@ public final class LabBundles {
     }
     for (Path golden : CaseFiles.cases(GoldenBundles.GROUP)) {
       String name = golden.getFileName().toString();
-      Path deploy = CaseFiles.own("lab-bundles").resolve("golden").resolve(name);
+      Path deploy = CaseFiles.forkDirectory("lab-bundles").resolve("golden").resolve(name);
       CaseFiles.replace(deploy, CaseFiles.texts(GoldenBundles.deploy(name)));
       directories.addAll(directoriesIn(deploy));
     }
@@ -88,7 +88,8 @@ public final class LabBundles {
 
   /** Returns the bundle directory compiled from the ecosystem tools documentation. */
   static Path companions() throws IOException {
-    return compile(CaseFiles.own("lab-bundles").resolve("companions"), PageFiles.ofCompanions());
+    return compile(
+        CaseFiles.forkDirectory("lab-bundles").resolve("companions"), PageFiles.ofEcosystemTools());
   }
 
   private static List<Path> directoriesIn(Path deploy) {

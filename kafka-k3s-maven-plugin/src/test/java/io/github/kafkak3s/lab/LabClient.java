@@ -118,12 +118,12 @@ final class LabClient implements AutoCloseable {
   }
 
   /** Sets the timeout for requests that wait for a condition. The default is 120 s. */
-  void patience(int seconds) throws IOException, InterruptedException {
+  void setTimeoutSeconds(int seconds) throws IOException, InterruptedException {
     ask("patience", Integer.toString(seconds));
   }
 
   /** Sends a request that must fail, and returns the exception's class and message. */
-  String refusal(String... request) throws IOException, InterruptedException {
+  String expectFailure(String... request) throws IOException, InterruptedException {
     requests.write(String.join("\t", request) + "\n");
     requests.flush();
     String line = lines.poll(ANSWER_SECONDS, TimeUnit.SECONDS);

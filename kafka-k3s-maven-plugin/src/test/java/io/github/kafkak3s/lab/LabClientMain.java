@@ -62,7 +62,7 @@ public final class LabClientMain {
   private final String controllers;
   private final PrintStream answers;
   private final Map<String, String> more = new LinkedHashMap<>();
-  private Duration patience = Duration.ofSeconds(120);
+  private Duration timeout = Duration.ofSeconds(120);
 
   private LabClientMain(String bootstrap, String controllers, PrintStream answers) {
     this.bootstrap = bootstrap;
@@ -110,7 +110,7 @@ public final class LabClientMain {
       case "partitions" -> partitions(request[1]);
       case "with" -> with(request);
       case "as" -> as(Path.of(request[1]));
-      case "patience" -> patience = Duration.ofSeconds(Integer.parseInt(request[1]));
+      case "patience" -> timeout = Duration.ofSeconds(Integer.parseInt(request[1]));
       case "reach" -> reach(request[1]);
       case "alter-broker" -> alter(ConfigResource.Type.BROKER, request);
       case "alter-topic" -> alter(ConfigResource.Type.TOPIC, request);
@@ -131,10 +131,10 @@ public final class LabClientMain {
   }
 
   private void quorum(int voters, int brokers) throws Exception {
-    long end = System.nanoTime() + patience.toNanos();
+    long end = System.nanoTime() + timeout.toNanos();
     try (Admin admin = admin("bootstrap.servers")) {
       while (true) {
-        QuorumInfo quorum = settled(() -> admin.describeMetadataQuorum().quorumInfo());
+        QuorumInfo quorum = withRetries(() -> admin.describeMetadataQuorum().quorumInfo());
         Collection<Node> nodes = admin.describeCluster().nodes().get();
         // The log end offset is -1 for a voter that has never fetched. An active voter may lag by a
         // few records.
@@ -186,7 +186,7 @@ public final class LabClientMain {
   private void partitions(String name) throws Exception {
     try (Admin admin = admin("bootstrap.servers")) {
       TopicDescription topic =
-          settled(() -> admin.describeTopics(List.of(name)).allTopicNames()).get(name);
+          withRetries(() -> admin.describeTopics(List.of(name)).allTopicNames()).get(name);
       for (TopicPartitionInfo partition : topic.partitions()) {
         line(
             partition.leader() == null ? -1 : partition.leader().id(),
@@ -247,7 +247,7 @@ public final class LabClientMain {
   private void topic(String name) throws Exception {
     try (Admin admin = admin("bootstrap.servers")) {
       TopicDescription topic =
-          settled(() -> admin.describeTopics(List.of(name)).allTopicNames()).get(name);
+          withRetries(() -> admin.describeTopics(List.of(name)).allTopicNames()).get(name);
       line(topic.partitions().size(), topic.partitions().get(0).replicas().size());
     }
   }
@@ -311,7 +311,7 @@ public final class LabClientMain {
     options.put("enable.auto.commit", "false");
     options.put("isolation.level", "read_committed");
     Set<String> seen = new HashSet<>();
-    long end = System.nanoTime() + patience.toNanos();
+    long end = System.nanoTime() + timeout.toNanos();
     try (KafkaConsumer<String, String> consumer =
         new KafkaConsumer<>(options, new StringDeserializer(), new StringDeserializer())) {
       consumer.subscribe(List.of(topic));
@@ -328,7 +328,7 @@ public final class LabClientMain {
   private void options(ConfigResource.Type type, String name, String by) throws Exception {
     ConfigResource resource = new ConfigResource(type, name);
     try (Admin admin = admin(by)) {
-      settled(() -> admin.describeConfigs(List.of(resource)).all())
+      withRetries(() -> admin.describeConfigs(List.of(resource)).all())
           .get(resource)
           .entries()
           .forEach(entry -> line(entry.name(), String.valueOf(entry.value()), entry.source()));
@@ -336,8 +336,8 @@ public final class LabClientMain {
   }
 
   /** Retries a request on retriable errors, for example until a new topic reaches every broker. */
-  private <T> T settled(Supplier<KafkaFuture<T>> request) throws Exception {
-    long end = System.nanoTime() + patience.toNanos();
+  private <T> T withRetries(Supplier<KafkaFuture<T>> request) throws Exception {
+    long end = System.nanoTime() + timeout.toNanos();
     while (true) {
       try {
         return request.get().get();

@@ -98,7 +98,7 @@ final class LabKubectl {
 
   /** Runs runbook commands verbatim and returns their output. Fails the test if a command fails. */
   String run(String commands) throws IOException, InterruptedException {
-    BareNode.Ended ended = tryRun(commands);
+    BareNode.ProcessResult ended = tryRun(commands);
     if (ended.exit() != 0) {
       throw new AssertionError(commands + ended);
     }
@@ -106,7 +106,7 @@ final class LabKubectl {
   }
 
   /** Runs commands and returns the result, even if they fail. */
-  BareNode.Ended tryRun(String commands) throws IOException, InterruptedException {
+  BareNode.ProcessResult tryRun(String commands) throws IOException, InterruptedException {
     calls++;
     Path output = pod.resolve("call-" + calls + ".log");
     Process shell = machine.launch(
@@ -119,6 +119,6 @@ final class LabKubectl {
       shell.destroyForcibly();
       throw new AssertionError(commands + "did not end in time\n" + Files.readString(output));
     }
-    return new BareNode.Ended(shell.exitValue(), Files.readString(output));
+    return new BareNode.ProcessResult(shell.exitValue(), Files.readString(output));
   }
 }

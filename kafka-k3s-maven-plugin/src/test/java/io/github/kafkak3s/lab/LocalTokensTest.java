@@ -26,8 +26,8 @@ class LocalTokensTest {
   Path run;
 
   @Test
-  void usersHaveTheirPermissions() throws Exception {
-    ManifestModel bundle = LocalBundles.observed(GoldenBundles.deploy("oauth").resolve("alone"));
+  void enforcesAclsForTokenUsers() throws Exception {
+    ManifestModel bundle = LocalBundles.loadModel(GoldenBundles.deploy("oauth").resolve("alone"));
     try (LocalCluster cluster = LocalCluster.prepare(
         bundle,
         bundle.clusters().get(0),
@@ -36,7 +36,7 @@ class LocalTokensTest {
       assertTrue(
           cluster.leftOut().stream().noneMatch(each -> each.contains("OAUTHBEARER")),
           () -> cluster.leftOut().toString());
-      LocalBundles.serve(cluster);
+      LocalBundles.startAndAwaitReady(cluster);
       Provisioner provisioner = Provisioner.start(bundle, cluster).orElseThrow();
       while (!provisioner.isDone()) {
         Thread.sleep(100);
@@ -47,7 +47,7 @@ class LocalTokensTest {
           cluster.startChild(LabClientMain.class.getName(), "96m", List.of("", ""), log), log)) {
         client.as(cluster.users().orElseThrow().resolve("shop.properties"));
         assertEquals(5, client.produce("orders.placed", 5));
-        String refusal = client.refusal("produce", "orders.audit", "1");
+        String refusal = client.expectFailure("produce", "orders.audit", "1");
         assertTrue(refusal.contains("TopicAuthorization"), refusal);
       }
     }

@@ -32,7 +32,7 @@ class LostDiskConsequences {
   @Reproduces(
       value = {},
       from = "4.1")
-  void aNewDiskTakesItsPlace(String release) throws Exception {
+  void replacesLostDisk(String release) throws Exception {
     try (EmittedCluster cluster = EmittedCluster.growing(release, yaml(release), yaml(release))) {
       replace(cluster, release, "", cluster.plainClient(9092));
     }
@@ -41,7 +41,7 @@ class LostDiskConsequences {
   @Reproduces(
       value = {},
       from = "4.1")
-  void aNewDiskTakesItsPlaceWithTls(String release) throws Exception {
+  void replacesLostDiskWithTls(String release) throws Exception {
     try (EmittedCluster cluster =
         EmittedCluster.growing(release, yaml(release) + SECURED, yaml(release) + SECURED)) {
       replace(cluster, release, SECURED, cluster.client("orders-user-ops"));

@@ -39,14 +39,14 @@ class LostMajorityConsequences {
     }
   }
 
-  private static void assertHasEverything(LabClient client) throws Exception {
+  private static void assertFullyRecovered(LabClient client) throws Exception {
     assertEquals(Set.of(0, 1, 2), client.awaitQuorum(3, 3).voters());
     assertEquals(RECORDS, client.consume("old", "readers", RECORDS));
   }
 
   /** Before Kafka 4.1, the pods are listed in {@code reformat} one at a time. */
   @Reproduces({})
-  void aStaticQuorumIsBackWithTheFirstNewDisk(String release) throws Exception {
+  void staticQuorumRecoversWithFirstReplacedDisk(String release) throws Exception {
     if (Reproduces.Releases.compare(release, "4.1") >= 0) {
       return; // covered by FormingConsequences
     }
@@ -60,7 +60,7 @@ class LostMajorityConsequences {
         EmittedCluster.awaitReady(cluster.node(pod));
         assertEquals(1, client.partitions("old").size());
       }
-      assertHasEverything(client);
+      assertFullyRecovered(client);
     }
   }
 
@@ -70,7 +70,7 @@ class LostMajorityConsequences {
   @Reproduces(
       value = {},
       from = "4.2")
-  void aQuorumThatHasGrownNeedsTheIdOfALostDisk(String release) throws Exception {
+  void dynamicQuorumNeedsDirectoryIdOfLostDisk(String release) throws Exception {
     String three = GrowthConsequences.yaml(release, 3);
     try (EmittedCluster cluster =
         EmittedCluster.growing(release, GrowthConsequences.yaml(release, 1), three)) {
@@ -83,12 +83,12 @@ class LostMajorityConsequences {
 
       loseDisks(cluster);
       InitContainer init = cluster.init("kafka-1");
-      init.awaitWords("waits until the others have a leader");
+      init.awaitLastLine("waits until the others have a leader");
       Files.createFile(cluster.node("kafka-1").disk().resolve("may-format"));
       assertEquals(0, init.await().exit());
       BareNode first = cluster.node("kafka-1").start().awaitLog("sent a voter key");
       Thread.sleep(30_000);
-      assertFalse(first.answers(9092));
+      assertFalse(first.acceptsConnections(9092));
 
       Runbook page = Runbook.of("docs/replace-a-disk.md");
       LabKubectl kubectl = cluster.kubectl();
@@ -106,7 +106,7 @@ class LostMajorityConsequences {
           ""));
       first.stop().start();
       cluster.add(List.of("kafka-2"));
-      assertHasEverything(client);
+      assertFullyRecovered(client);
     }
   }
 }

@@ -22,9 +22,9 @@ import org.junit.jupiter.params.provider.ValueSource;
  */
 class MetricNamesTest {
   /** The metric and label names recorded by {@link MetricsConsequences}. */
-  private static final Path TOLD = Path.of("src/test/resources/lab/metrics.txt");
+  private static final Path EXPORTED_METRICS = Path.of("src/test/resources/lab/metrics.txt");
 
-  private static final Path ASKED =
+  private static final Path TEMPLATES =
       Path.of("src/main/resources/io/github/kafkak3s/compiler/render/metrics");
   private static final Pattern METRIC = Pattern.compile(
       "(\\b(?:kafka_(?!cluster\\b)|tlscheck_)\\w+)(\\{kafka_cluster=\\\\?\"@cluster@\\\\?\"[,}])?");
@@ -43,14 +43,14 @@ class MetricNamesTest {
                 .sorted()
                 .toList())
         .collect(Collectors.toCollection(TreeSet::new));
-    Golden.check(TOLD, "# " + version + "\n" + String.join("\n", metrics) + "\n");
+    Golden.check(EXPORTED_METRICS, "# " + version + "\n" + String.join("\n", metrics) + "\n");
   }
 
   @ParameterizedTest
   @ValueSource(strings = {"alerts.yaml", "dashboard.json"})
-  void asksForWhatIsTold(String file) throws IOException {
-    String told = Files.readString(TOLD);
-    String text = Files.readString(ASKED.resolve(file));
+  void usesOnlyExportedMetrics(String file) throws IOException {
+    String told = Files.readString(EXPORTED_METRICS);
+    String text = Files.readString(TEMPLATES.resolve(file));
     List<MatchResult> metrics = METRIC.matcher(text).results().toList();
     assertFalse(metrics.isEmpty());
     for (MatchResult metric : metrics) {

@@ -49,29 +49,29 @@ class MetricsConsequences {
 
   /** Kafka's SCRAM client formats numbers in the default locale and fails with non-ASCII digits. */
   @BeforeAll
-  static void usesPlainDigits() {
+  static void useRootLocale() {
     Locale.setDefault(Locale.ROOT);
   }
 
   @AfterAll
-  static void usesTheDigitsAsBefore() {
+  static void restoreLocale() {
     Locale.setDefault(LOCALE);
   }
 
-  private interface Drill {
+  private interface Scenario {
     void run(LocalCluster cluster, MetricsLab lab) throws Exception;
   }
 
   @Reproduces({})
-  void everyReleaseTellsTheSame(String release) throws Exception {
+  void everyReleaseExportsSameMetrics(String release) throws Exception {
     watch(
         release,
         true,
-        (cluster, lab) -> MetricNamesTest.check(MetricsLab.exporterVersion(), lab.told()));
+        (cluster, lab) -> MetricNamesTest.check(MetricsLab.exporterVersion(), lab.scrape()));
   }
 
   @Reproduces({})
-  void alertsFireForTheirCausesAlone(String release) throws Exception {
+  void alertsFireOnlyForTheirCauses(String release) throws Exception {
     watch(release, false, (cluster, lab) -> {
       lab.cause("a certificate expires within a day");
       lab.awaitAlert("KafkaCertificateExpires");
@@ -85,7 +85,7 @@ class MetricsConsequences {
       }
       lab.awaitAlert("KafkaGroupFallsBehind");
       LocalPod last = cluster.pods().get(cluster.pods().size() - 1);
-      createWithoutCopies(cluster, last.id());
+      createUnreplicatedTopic(cluster, last.id());
       lab.await("kafka_partition_replicas{topic=\"single\"}");
       lab.cause("a broker is killed");
       last.kill();
@@ -95,26 +95,26 @@ class MetricsConsequences {
       assertEquals(Optional.empty(), last.start());
       LocalBundles.await(last, State.READY);
       lab.cause("the exporter is killed");
-      lab.loseExporter();
+      lab.killExporter();
       lab.awaitAlert("KafkaUnwatched");
       System.out.println("Kafka " + release + "\n" + lab.fired());
     });
   }
 
   /** Runs a scenario with the bundle's exporter, against either all brokers or a single node. */
-  private void watch(String release, boolean isFolded, Drill drill) throws Exception {
+  private void watch(String release, boolean isFolded, Scenario drill) throws Exception {
     assumeTrue(
         Files.isExecutable(MetricsLab.PROGRAMS.resolve("prometheus")),
         "-Dkafka-k3s.metrics names no directory with otelcol-contrib and prometheus");
     Path files = LabBundles.bundle("metrics", release);
-    ManifestModel bundle = LocalBundles.observed(files);
+    ManifestModel bundle = LocalBundles.loadModel(files);
     try (LocalCluster cluster = LocalCluster.prepare(
         bundle,
         bundle.clusters().get(0),
         LocalBundles.jars(release),
         new LocalSettings(
             directory.resolve("run"), Addressing.OWN_PORTS, Optional.empty(), isFolded))) {
-      LocalBundles.serve(cluster);
+      LocalBundles.startAndAwaitReady(cluster);
       provision(bundle, cluster);
       assertEquals(UserClient.DONE, client(cluster, "shop").write("placed", "one"));
       assertEquals("one", client(cluster, "billing").read("placed", "billing"));
@@ -139,7 +139,7 @@ class MetricsConsequences {
   }
 
   /** Creates a topic whose only replica is on the given broker. */
-  private static void createWithoutCopies(LocalCluster cluster, int broker) throws Exception {
+  private static void createUnreplicatedTopic(LocalCluster cluster, int broker) throws Exception {
     try (Admin admin = Admin.create(client(cluster, "ops").options())) {
       admin
           .createTopics(Set.of(new NewTopic("single", Map.of(0, List.of(broker)))))

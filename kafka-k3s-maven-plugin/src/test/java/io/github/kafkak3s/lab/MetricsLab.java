@@ -146,7 +146,7 @@ final class MetricsLab implements AutoCloseable {
   }
 
   /** Returns the exporter's current metrics, or an empty string if it does not respond. */
-  String told() throws InterruptedException {
+  String scrape() throws InterruptedException {
     return get(exporterPort, "/metrics");
   }
 
@@ -174,7 +174,7 @@ final class MetricsLab implements AutoCloseable {
     long end = System.nanoTime() + TimeUnit.SECONDS.toNanos(SECONDS);
     while (!query(expression).contains("\"value\"")) {
       if (System.nanoTime() > end) {
-        throw new AssertionError("not in time: " + expression + "\n" + told());
+        throw new AssertionError("not in time: " + expression + "\n" + scrape());
       }
       Thread.sleep(200);
     }
@@ -201,7 +201,7 @@ final class MetricsLab implements AutoCloseable {
   }
 
   /** Kills the exporter. */
-  void loseExporter() {
+  void killExporter() {
     exporter.destroyForcibly();
   }
 

@@ -44,7 +44,7 @@ class OutsideConsequences {
       "web", List.of("kafka-0.kafka.lan:8443", "kafka-1.kafka.lan:8443", "kafka-2.kafka.lan:8443"));
 
   @Reproduces({})
-  void clientsReachEachBroker(String release) throws Exception {
+  void externalClientsReachEveryBroker(String release) throws Exception {
     try (EmittedCluster cluster = EmittedCluster.of(release, PLAIN.formatted(release))) {
       Map<String, Path> clients = new LinkedHashMap<>();
       clients.put("ports", cluster.plainClient("k3s.lan:31090"));
@@ -54,8 +54,8 @@ class OutsideConsequences {
   }
 
   @Reproduces({})
-  void usersReachEachBrokerByTls(String release) throws Exception {
-    String kafkaYaml = SECURED.formatted(release, Doors.WEB_SECURE);
+  void externalUsersReachEveryBrokerOverTls(String release) throws Exception {
+    String kafkaYaml = SECURED.formatted(release, ExternalAccessProxy.WEB_SECURE);
     try (EmittedCluster cluster = EmittedCluster.of(release, kafkaYaml)) {
       Map<String, Path> clients = new LinkedHashMap<>();
       for (String way : List.of("ports", "balanced", "web")) {
@@ -69,8 +69,8 @@ class OutsideConsequences {
       throws Exception {
     cluster.boot();
     cluster.provision();
-    try (Doors doors = new Doors(cluster);
-        LabClient client = cluster.outside(doors.hosts(
+    try (ExternalAccessProxy doors = new ExternalAccessProxy(cluster);
+        LabClient client = cluster.externalClient(doors.hosts(
             "k3s.lan",
             "nodes.lan",
             "kafka.lan",

@@ -117,7 +117,7 @@ final class ProvisionCases {
       assertTrue(process.isAlive() && System.nanoTime() < end, Files.readString(log));
       Thread.sleep(100);
     }
-    node.serve();
+    node.startAndAwaitClientPort();
     assertTrue(process.waitFor(180, TimeUnit.SECONDS), Files.readString(log));
     assertEquals(0, process.exitValue(), Files.readString(log));
     List<String> lines = Files.readAllLines(log);
@@ -225,7 +225,7 @@ final class ProvisionCases {
   }
 
   private void raisesFeatures() throws Exception {
-    if (!nodes.since("4.0")) {
+    if (!nodes.isAtLeast("4.0")) {
       return;
     }
     String[] state = {"feature metadata.version=25", "feature group.version=1"};

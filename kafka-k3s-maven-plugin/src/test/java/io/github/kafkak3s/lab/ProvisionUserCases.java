@@ -73,7 +73,7 @@ final class ProvisionUserCases {
     // Kafka's clients log in by SCRAM with the digits of the locale, and are refused with others.
     Locale before = Locale.getDefault();
     Locale.setDefault(Locale.ROOT);
-    Path directory = CaseFiles.own("provision-users").resolve(release);
+    Path directory = CaseFiles.forkDirectory("provision-users").resolve(release);
     ProvisionUserCases cases =
         new ProvisionUserCases(directory, cluster("secured", release, directory));
     return Stream.of(
@@ -118,7 +118,7 @@ final class ProvisionUserCases {
     declare("early", "first");
     Run run = start("user early");
     run.awaitLine("waiting for the cluster: ");
-    LocalBundles.serve(cluster);
+    LocalBundles.startAndAwaitReady(cluster);
     assertEquals(List.of("set the password of user early", DONE), run.end(0));
   }
 
@@ -407,7 +407,7 @@ final class ProvisionUserCases {
     // The one that all cases share has done its work.
     cluster.close();
     try (LocalCluster other = cluster("cert-manager", release, directory)) {
-      LocalBundles.serve(other);
+      LocalBundles.startAndAwaitReady(other);
       List<String> changes = provision(bundle, other);
       assertTrue(changes.contains("allow User:CN=shop write topic orders"), changes::toString);
       assertEquals(List.of(), provision(bundle, other));

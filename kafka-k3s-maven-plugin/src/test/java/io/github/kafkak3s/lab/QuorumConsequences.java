@@ -11,20 +11,20 @@ import java.util.Set;
 class QuorumConsequences {
   private static final String OTHER_CLUSTER = "MkU3OEVBNTcwNTJENDM2Qg";
 
-  private static void assertGivesUp(BareNode node) throws Exception {
-    BareNode.Ended ended = node.awaitEnd();
+  private static void assertExitsWithoutServing(BareNode node) throws Exception {
+    BareNode.ProcessResult ended = node.awaitExit();
     assertEquals(1, ended.exit(), ended::toString);
-    assertFalse(node.answers(BareNodes.CLIENT_PORT));
+    assertFalse(node.acceptsConnections(BareNodes.CLIENT_PORT));
   }
 
-  private static void assertSays(String text, String log) {
+  private static void assertContains(String text, String log) {
     assertTrue(
         log.contains(text),
         () -> "expected: " + text + "\n" + log.substring(Math.max(0, log.length() - 4_000)));
   }
 
   @Reproduces("KK2101")
-  void nodesWithOneIdElectNobody(String release) throws Exception {
+  void duplicateNodeIdsPreventElection(String release) throws Exception {
     String voters = "1@kafka-0:9093,2@kafka-1:9093,3@kafka-2:9093";
     try (BareNodes nodes = BareNodes.of(release)) {
       List<BareNode> all = List.of(
@@ -35,19 +35,19 @@ class QuorumConsequences {
         node.start();
       }
       for (BareNode node : all) {
-        assertGivesUp(node);
+        assertExitsWithoutServing(node);
       }
-      assertSays("doesn't match the local key", all.get(1).log());
+      assertContains("doesn't match the local key", all.get(1).log());
     }
   }
 
   private static BareOptions withIdOne(BareNodes nodes, int number, String voters) {
-    return BareNodes.impatient(
+    return BareNodes.withShortRegistrationTimeout(
         nodes.combined(number).with("node.id", "1").with("controller.quorum.voters", voters));
   }
 
   @Reproduces("KK2102")
-  void ofAnIdThatStandsTwiceTheLastCounts(String release) throws Exception {
+  void lastEntryWinsForDuplicateVoterId(String release) throws Exception {
     try (BareNodes nodes = BareNodes.of(release)) {
       nodes
           .node(
@@ -56,15 +56,15 @@ class QuorumConsequences {
                   .combined(0)
                   .with("controller.quorum.voters", "0@kafka-1:9093,0@kafka-2:9093,0@kafka-0:9093"))
           .format()
-          .serve();
+          .startAndAwaitClientPort();
       assertEquals(Set.of(0), nodes.client(0).awaitQuorum(1, 1).voters());
     }
   }
 
   @Reproduces("KK2103")
-  void emptyVotersOutvoteTheOldOne(String release) throws Exception {
+  void newEmptyVotersOutvoteExistingVoter(String release) throws Exception {
     try (BareNodes nodes = BareNodes.of(release)) {
-      BareNode old = nodes.node(0, nodes.combined(0, 0)).format().serve();
+      BareNode old = nodes.node(0, nodes.combined(0, 0)).format().startAndAwaitClientPort();
       LabClient before = nodes.client(0);
       before.createTopic("orders", 1, 1);
       before.awaitQuorum(1, 1);
@@ -73,16 +73,18 @@ class QuorumConsequences {
       BareNode third = nodes.node(2, nodes.combined(2, 0, 1, 2)).format().start();
       second.awaitPort(BareNodes.CLIENT_PORT);
       third.awaitPort(BareNodes.CLIENT_PORT);
-      assertSays("UnknownTopicOrPartition", nodes.client(1, 2).refusal("reach", "orders"));
+      assertContains(
+          "UnknownTopicOrPartition", nodes.client(1, 2).expectFailure("reach", "orders"));
       old.configure(nodes.combined(0, 0, 1, 2)).start();
       // Either a new controller exits because its log conflicts with the old node's log, or the old
       // node truncates its log.
       String fault = "Encountered fatal fault: Unexpected error in raft IO thread";
       second.awaitLogOf(fault, "Replayed initial RegisterBrokerRecord for broker 0");
       if (second.log().contains(fault)) {
-        second.awaitEnd();
+        second.awaitExit();
       } else {
-        assertSays("UnknownTopicOrPartition", nodes.client(0, 1, 2).refusal("reach", "orders"));
+        assertContains(
+            "UnknownTopicOrPartition", nodes.client(0, 1, 2).expectFailure("reach", "orders"));
       }
     }
   }
@@ -97,60 +99,63 @@ class QuorumConsequences {
       LabClient client = nodes.client(0);
       client.createTopic("before", 1, 1);
       second.kill();
-      assertSays("TimeoutException", client.refusal("create-as", "after", "1", "1"));
+      assertContains("TimeoutException", client.expectFailure("create-as", "after", "1", "1"));
     }
   }
 
   @Reproduces("KK2107")
-  void brokerWithoutControllersGivesUp(String release) throws Exception {
+  void brokerExitsWithoutControllers(String release) throws Exception {
     try (BareNodes nodes = BareNodes.of(release)) {
-      assertGivesUp(
-          nodes.node(0, BareNodes.impatient(nodes.broker(0, 1))).format().start());
+      assertExitsWithoutServing(nodes
+          .node(0, BareNodes.withShortRegistrationTimeout(nodes.broker(0, 1)))
+          .format()
+          .start());
     }
   }
 
   @Reproduces("KK2113")
-  void quorumWithoutAFirstVoterElectsNobody(String release) throws Exception {
+  void dynamicQuorumWithoutInitialVoterElectsNoLeader(String release) throws Exception {
     try (BareNodes nodes = BareNodes.of(release)) {
-      BareOptions dynamic = BareNodes.impatient(nodes.combined(0, 0))
+      BareOptions dynamic = BareNodes.withShortRegistrationTimeout(nodes.combined(0, 0))
           .without("controller.quorum.voters")
           .with("controller.quorum.bootstrap.servers", "kafka-0:" + BareNodes.CONTROLLER_PORT);
       BareNode node = nodes.node(0, dynamic);
-      BareNode.Ended format = node.tryFormat(BareNodes.CLUSTER_ID, "--no-initial-controllers");
+      BareNode.ProcessResult format =
+          node.tryFormat(BareNodes.CLUSTER_ID, "--no-initial-controllers");
       assertEquals(0, format.exit(), format::toString);
-      assertGivesUp(node.start());
+      assertExitsWithoutServing(node.start());
       String log = node.log();
       assertTrue(log.contains("voters=[]"), log);
     }
   }
 
   @Reproduces({"KK5001", "KK5008"})
-  void firstOfThreeIsNeverReadyAlone(String release) throws Exception {
+  void firstOfThreeVotersIsNeverReadyAlone(String release) throws Exception {
     try (BareNodes nodes = BareNodes.of(release)) {
       BareNode first = nodes
-          .node(0, BareNodes.impatient(nodes.combined(0, 0, 1, 2)))
+          .node(0, BareNodes.withShortRegistrationTimeout(nodes.combined(0, 0, 1, 2)))
           .format()
           .start();
       first.awaitPort(BareNodes.CONTROLLER_PORT);
-      assertFalse(first.answers(BareNodes.CLIENT_PORT));
-      assertGivesUp(first);
+      assertFalse(first.acceptsConnections(BareNodes.CLIENT_PORT));
+      assertExitsWithoutServing(first);
     }
   }
 
   @Reproduces("KK7001")
-  void portOfClientsOpensAfterTheQuorumHasFormed(String release) throws Exception {
+  void clientPortOpensOnlyAfterQuorumForms(String release) throws Exception {
     try (BareNodes nodes = BareNodes.of(release)) {
       BareNode second = nodes.node(1, nodes.combined(1, 0, 1, 2)).format();
       BareNode first = nodes.node(0, nodes.combined(0, 0, 1, 2)).format().start();
       first.awaitPort(BareNodes.CONTROLLER_PORT);
-      assertFalse(first.answers(BareNodes.CLIENT_PORT));
+      assertFalse(first.acceptsConnections(BareNodes.CLIENT_PORT));
       second.start();
       first.awaitPort(BareNodes.CLIENT_PORT);
     }
   }
 
   @Reproduces("KK2108")
-  void withoutItsControllerNoReplicaLeavesTheIsr(String release) throws Exception {
+  void isrCannotShrinkWithoutController(String release) throws Exception {
     try (BareNodes nodes = BareNodes.of(release)) {
       BareNode controller = nodes.node(2, nodes.controller(2, 2)).format().start();
       List<BareNode> brokers = List.of(
@@ -164,33 +169,34 @@ class QuorumConsequences {
       assertEquals(5, client.produce("orders", 5));
       int leader = client.partitions("orders").get(0).leader();
       controller.kill();
-      assertSays("TimeoutException", client.refusal("create-as", "others", "1", "1"));
+      assertContains("TimeoutException", client.expectFailure("create-as", "others", "1", "1"));
       // An idempotent producer would block, because producer IDs come from the controller.
       client.with("enable.idempotence=false");
       assertEquals(5, client.produce("orders", 5));
       brokers.get(1 - leader).kill();
-      assertSays("TimeoutException", client.refusal("produce", "orders", "1"));
+      assertContains("TimeoutException", client.expectFailure("produce", "orders", "1"));
     }
   }
 
   @Reproduces("KK2103")
-  void listMakesTheQuorumStatic(String release) throws Exception {
+  void votersListMakesQuorumStatic(String release) throws Exception {
     try (BareNodes nodes = BareNodes.of(release)) {
       nodes
           .node(0, nodes.combined(0, 0).with("controller.quorum.bootstrap.servers", "kafka-0:9093"))
           .format()
-          .serve();
-      assertSays(
-          "UnsupportedVersionException", nodes.client(0).refusal("add-voter", "1", "kafka-1"));
+          .startAndAwaitClientPort();
+      assertContains(
+          "UnsupportedVersionException",
+          nodes.client(0).expectFailure("add-voter", "1", "kafka-1"));
     }
   }
 
   @Reproduces("KK2110")
-  void nodeWithItsOwnListLeadsBesideTheOthers(String release) throws Exception {
+  void differentVoterListsElectTwoLeaders(String release) throws Exception {
     try (BareNodes nodes = BareNodes.of(release)) {
-      BareNode alone = nodes.node(0, nodes.combined(0, 0)).format().serve();
-      nodes.node(1, nodes.combined(1, 0, 1, 2)).format().serve();
-      nodes.node(2, nodes.combined(2, 0, 1, 2)).format().serve();
+      BareNode alone = nodes.node(0, nodes.combined(0, 0)).format().startAndAwaitClientPort();
+      nodes.node(1, nodes.combined(1, 0, 1, 2)).format().startAndAwaitClientPort();
+      nodes.node(2, nodes.combined(2, 0, 1, 2)).format().startAndAwaitClientPort();
       LabClient.Quorum quorum = nodes.client(0, 1, 2).awaitQuorum(1, 3);
       assertEquals(new LabClient.Quorum(0, Set.of(0), Set.of(1, 2)), quorum);
       alone.kill();
@@ -203,7 +209,7 @@ class QuorumConsequences {
   }
 
   @Reproduces("KK2113")
-  void eachThatIsFormattedAloneIsAClusterOfItsOwn(String release) throws Exception {
+  void standaloneFormatCreatesSeparateClusters(String release) throws Exception {
     try (BareNodes nodes = BareNodes.of(release)) {
       for (int id = 0; id < 2; id++) {
         nodes
@@ -214,7 +220,7 @@ class QuorumConsequences {
                     .without("controller.quorum.voters")
                     .with("controller.quorum.bootstrap.servers", "kafka-0:9093,kafka-1:9093"))
             .format("--standalone")
-            .serve();
+            .startAndAwaitClientPort();
       }
       for (int id = 0; id < 2; id++) {
         LabClient.Quorum own = new LabClient.Quorum(id, Set.of(id), Set.of());
@@ -224,33 +230,35 @@ class QuorumConsequences {
   }
 
   @Reproduces({"KK2110", "KK2112"})
-  void nodeOfAnotherClusterIsRefusedForEver(String release) throws Exception {
+  void nodeWithDifferentClusterIdIsRejected(String release) throws Exception {
     try (BareNodes nodes = BareNodes.of(release)) {
       BareNode stranger = nodes.node(0, nodes.controller(0, 0, 1));
       assertEquals(0, stranger.tryFormat(OTHER_CLUSTER).exit());
-      BareNode other =
-          nodes.node(1, BareNodes.impatient(nodes.combined(1, 0, 1))).format().start();
+      BareNode other = nodes
+          .node(1, BareNodes.withShortRegistrationTimeout(nodes.combined(1, 0, 1)))
+          .format()
+          .start();
       stranger.start().awaitPort(BareNodes.CONTROLLER_PORT);
-      assertGivesUp(other);
-      assertSays("INCONSISTENT_CLUSTER_ID", stranger.log() + other.log());
-      assertTrue(stranger.runs() && stranger.answers(BareNodes.CONTROLLER_PORT));
+      assertExitsWithoutServing(other);
+      assertContains("INCONSISTENT_CLUSTER_ID", stranger.log() + other.log());
+      assertTrue(stranger.isRunning() && stranger.acceptsConnections(BareNodes.CONTROLLER_PORT));
     }
   }
 
   @Reproduces({"KK2101", "KK2115"})
-  void secondBrokerOfAnIdIsRefused(String release) throws Exception {
+  void brokerWithDuplicateIdIsRejected(String release) throws Exception {
     try (BareNodes nodes = BareNodes.of(release)) {
       nodes.node(2, nodes.controller(2, 2)).format().start();
-      nodes.node(0, nodes.broker(0, 2)).format().serve();
+      nodes.node(0, nodes.broker(0, 2)).format().startAndAwaitClientPort();
       BareNode twin =
           nodes.node(1, nodes.broker(1, 2).with("node.id", "0")).format().start();
       twin.awaitLog("DUPLICATE_BROKER_REGISTRATION");
-      assertFalse(twin.answers(BareNodes.CLIENT_PORT));
+      assertFalse(twin.acceptsConnections(BareNodes.CLIENT_PORT));
     }
   }
 
   @Reproduces({"KK2116", "KK2117", "KK2118"})
-  void majorityOfEmptyDisksErasesTheRest(String release) throws Exception {
+  void majorityOfEmptyDisksErasesSurvivingMetadata(String release) throws Exception {
     try (BareNodes nodes = BareNodes.of(release)) {
       List<BareNode> all = List.of(
           nodes.node(0, nodes.combined(0, 0, 1, 2)).format().start(),
@@ -278,7 +286,8 @@ class QuorumConsequences {
         all.get(1).awaitPort(BareNodes.CLIENT_PORT);
       }
       all.get(0).start().awaitLog("Truncated to offset");
-      assertSays("UnknownTopicOrPartition", nodes.client(1, 2).refusal("reach", "orders"));
+      assertContains(
+          "UnknownTopicOrPartition", nodes.client(1, 2).expectFailure("reach", "orders"));
     }
   }
 }

@@ -40,7 +40,7 @@ import org.junit.jupiter.params.provider.ValueSource;
  */
 class RehearsalConsequences {
   /** The tested Kafka release closest to the images in the hand-written bundles. */
-  private static final String FOREIGN_RELEASE = "4.0.2";
+  private static final String HAND_WRITTEN_RELEASE = "4.0.2";
 
   @TempDir
   Path directory;
@@ -48,7 +48,7 @@ class RehearsalConsequences {
   /**
    * Returns a case's bundle with {@code from, to} replacements applied. Each old text must occur.
    */
-  private static ManifestModel spoiled(String name, String release, String... edits)
+  private static ManifestModel editedBundle(String name, String release, String... edits)
       throws Exception {
     SortedMap<String, String> texts =
         new TreeMap<>(CaseFiles.texts(LabBundles.bundle(name, release)));
@@ -60,17 +60,18 @@ class RehearsalConsequences {
     }
     Path copy = Path.of("target", "lab-bundles", "spoiled-" + name + "-" + release);
     CaseFiles.replace(copy.toAbsolutePath(), texts);
-    return LocalBundles.observed(copy.toAbsolutePath());
+    return LocalBundles.loadModel(copy.toAbsolutePath());
   }
 
   /**
    * Returns a case's bundle with {@code bootstrap=false}, as it is after the cluster has formed.
    */
   private static ManifestModel guarded(String name, String release) throws Exception {
-    return spoiled(name, release, "    bootstrap=true", "    bootstrap=false");
+    return editedBundle(name, release, "    bootstrap=true", "    bootstrap=false");
   }
 
-  private Rehearsal drill(ManifestModel bundle, String release, Set<Step> steps) throws Exception {
+  private Rehearsal rehearse(ManifestModel bundle, String release, Set<Step> steps)
+      throws Exception {
     try (LocalCluster local = LocalCluster.prepare(
         bundle,
         bundle.clusters().get(0),
@@ -135,9 +136,9 @@ class RehearsalConsequences {
   }
 
   @Reproduces({})
-  void threeCombinedNodesHold(String release) throws Exception {
+  void passesWithThreeCombinedNodes(String release) throws Exception {
     Rehearsal rehearsal =
-        drill(spoiled("three-combined", release), release, RehearsalSettings.DEFAULT_STEPS);
+        rehearse(editedBundle("three-combined", release), release, RehearsalSettings.DEFAULT_STEPS);
     assertHolds(rehearsal);
     assertEquals(
         List.of(Optional.of(true)),
@@ -158,8 +159,8 @@ class RehearsalConsequences {
   @Reproduces(
       value = {},
       from = "4.3")
-  void aVoterWithAnEmptyDiskComesBackByItself(String release) throws Exception {
-    Rehearsal rehearsal = drill(
+  void voterWithEmptyDiskRecoversAutomatically(String release) throws Exception {
+    Rehearsal rehearsal = rehearse(
         guarded("three-combined", release),
         release,
         EnumSet.of(Step.FORM, Step.TOPICS, Step.KILL, Step.VERIFY));
@@ -172,8 +173,8 @@ class RehearsalConsequences {
   @Reproduces(
       value = {},
       from = "4.3")
-  void brokersLoseAsManyDisksAsTheyHaveCopiesButOneAndThenAll(String release) throws Exception {
-    Rehearsal rehearsal = drill(
+  void recordsSurviveUntilLastReplicaIsLost(String release) throws Exception {
+    Rehearsal rehearsal = rehearse(
         guarded("dedicated-3-3", release),
         release,
         EnumSet.of(Step.FORM, Step.TOPICS, Step.LIMITS, Step.VERIFY, Step.DISKS));
@@ -190,19 +191,19 @@ class RehearsalConsequences {
   @Reproduces(
       value = {},
       from = "4.3")
-  void aClusterThatHasGrownHolds(String release) throws Exception {
+  void passesWithScaledUpCluster(String release) throws Exception {
     Path copy = Path.of("target", "lab-bundles", "grown-" + release).toAbsolutePath();
-    CaseFiles.replace(copy, CaseFiles.texts(GoldenBundles.grown()));
-    assertHolds(drill(
-        LocalBundles.observed(copy),
+    CaseFiles.replace(copy, CaseFiles.texts(GoldenBundles.scaledUp()));
+    assertHolds(rehearse(
+        LocalBundles.loadModel(copy),
         release,
         EnumSet.of(Step.FORM, Step.TOPICS, Step.KILL, Step.VERIFY)));
   }
 
   @Reproduces(value = "KK3503", from = "4.3")
-  void aSingleReplicaGoesWithItsDisk(String release) throws Exception {
-    Rehearsal rehearsal = drill(
-        spoiled(
+  void singleReplicaIsLostWithItsDisk(String release) throws Exception {
+    Rehearsal rehearsal = rehearse(
+        editedBundle(
             "three-combined",
             release,
             "default.replication.factor=3",
@@ -221,9 +222,9 @@ class RehearsalConsequences {
   @Reproduces(
       value = {},
       from = "4.3")
-  void controllersAndBrokersOfTheirOwnHold(String release) throws Exception {
+  void passesWithDedicatedControllersAndBrokers(String release) throws Exception {
     Rehearsal rehearsal =
-        drill(spoiled("dedicated-3-3", release), release, RehearsalSettings.DEFAULT_STEPS);
+        rehearse(editedBundle("dedicated-3-3", release), release, RehearsalSettings.DEFAULT_STEPS);
     assertHolds(rehearsal);
     // The two controllers that are killed depend on which controller is the leader.
     assertTrue(
@@ -240,17 +241,17 @@ class RehearsalConsequences {
   @Reproduces(
       value = {},
       from = "4.3")
-  void aSingleNodeStandsStillAndLosesNothing(String release) throws Exception {
+  void singleNodePausesWritesButLosesNoRecords(String release) throws Exception {
     Rehearsal rehearsal =
-        drill(spoiled("one-combined", release), release, RehearsalSettings.DEFAULT_STEPS);
+        rehearse(editedBundle("one-combined", release), release, RehearsalSettings.DEFAULT_STEPS);
     assertHolds(rehearsal);
     assertStops(rehearsal, Promise.WRITES, "an update");
   }
 
   @Reproduces(value = "KK3501", from = "4.3")
-  void aMinimumOfAllReplicasStopsWritesInARoll(String release) throws Exception {
-    Rehearsal rehearsal = drill(
-        spoiled("three-combined", release, "min.insync.replicas=2", "min.insync.replicas=3"),
+  void minIsrOfThreeStopsWritesDuringRollingUpdate(String release) throws Exception {
+    Rehearsal rehearsal = rehearse(
+        editedBundle("three-combined", release, "min.insync.replicas=2", "min.insync.replicas=3"),
         release,
         EnumSet.of(Step.FORM, Step.TOPICS, Step.ROLL, Step.KILL, Step.VERIFY));
     assertFails(rehearsal, Step.ROLL, "writes stopped while kafka-2 was replaced");
@@ -260,9 +261,9 @@ class RehearsalConsequences {
   }
 
   @Reproduces(value = "KK3501", from = "4.3")
-  void twoOfTwoStopWritesInARoll(String release) throws Exception {
-    Rehearsal rehearsal = drill(
-        spoiled(
+  void twoReplicasWithMinIsrOfTwoStopWritesDuringRollingUpdate(String release) throws Exception {
+    Rehearsal rehearsal = rehearse(
+        editedBundle(
             "three-combined",
             release,
             "default.replication.factor=3",
@@ -274,9 +275,9 @@ class RehearsalConsequences {
   }
 
   @Reproduces(value = "KK3503", from = "4.3")
-  void aSingleReplicaStopsWithItsBroker(String release) throws Exception {
-    Rehearsal rehearsal = drill(
-        spoiled(
+  void singleReplicaIsUnavailableDuringRollingUpdate(String release) throws Exception {
+    Rehearsal rehearsal = rehearse(
+        editedBundle(
             "three-combined",
             release,
             "default.replication.factor=3",
@@ -291,7 +292,7 @@ class RehearsalConsequences {
   }
 
   @Reproduces(value = "KK3506", from = "4.1")
-  void aMinimumOfBrokersAloneCountsForNothing(String release) throws Exception {
+  void minIsrSetOnlyOnBrokersIsIgnored(String release) throws Exception {
     SortedMap<String, String> texts =
         new TreeMap<>(CaseFiles.texts(LabBundles.bundle("dedicated-3-3", release)));
     texts.computeIfPresent(
@@ -300,7 +301,7 @@ class RehearsalConsequences {
     Path copy = Path.of("target", "lab-bundles", "brokers-alone-" + release).toAbsolutePath();
     CaseFiles.replace(copy, texts);
     Rehearsal rehearsal =
-        drill(LocalBundles.observed(copy), release, EnumSet.of(Step.FORM, Step.TOPICS));
+        rehearse(LocalBundles.loadModel(copy), release, EnumSet.of(Step.FORM, Step.TOPICS));
     assertFails(
         rehearsal,
         Step.TOPICS,
@@ -310,9 +311,9 @@ class RehearsalConsequences {
   }
 
   @Reproduces(value = "KK2101", from = "4.3")
-  void ofTwoNodesWithOneIdOneIsNotInTheCluster(String release) throws Exception {
-    Rehearsal rehearsal = drill(
-        spoiled("three-combined", release, "node.id=2\n", "node.id=1\n"),
+  void reportsDuplicateNodeId(String release) throws Exception {
+    Rehearsal rehearsal = rehearse(
+        editedBundle("three-combined", release, "node.id=2\n", "node.id=1\n"),
         release,
         EnumSet.of(Step.FORM, Step.TOPICS));
     assertFails(rehearsal, Step.FORM, "kafka-1 and kafka-2 both have the node id 1");
@@ -321,9 +322,9 @@ class RehearsalConsequences {
   }
 
   @Reproduces(value = "KK2110", from = "4.3")
-  void aNodeWithVotersOfItsOwnIsNotOfTheQuorum(String release) throws Exception {
-    Rehearsal rehearsal = drill(
-        spoiled(
+  void reportsInconsistentVoterLists(String release) throws Exception {
+    Rehearsal rehearsal = rehearse(
+        editedBundle(
             "three-combined",
             release,
             "node.id=2\n    controller.quorum.voters=",
@@ -335,9 +336,9 @@ class RehearsalConsequences {
   }
 
   @Reproduces(value = "KK5002", from = "4.3")
-  void anAddressThatNobodyKnowsIsNamed(String release) throws Exception {
-    Rehearsal rehearsal = drill(
-        spoiled(
+  void reportsUnresolvableAdvertisedAddress(String release) throws Exception {
+    Rehearsal rehearsal = rehearse(
+        editedBundle(
             "three-combined",
             release,
             "CLIENT://kafka-2.kafka.kafka.svc",
@@ -352,9 +353,9 @@ class RehearsalConsequences {
   }
 
   @Reproduces(value = "KK3006", from = "4.3")
-  void offsetsOfMoreReplicasThanBrokersHang(String release) throws Exception {
-    Rehearsal rehearsal = drill(
-        spoiled(
+  void groupsHangWhenOffsetsReplicationExceedsBrokers(String release) throws Exception {
+    Rehearsal rehearsal = rehearse(
+        editedBundle(
             "one-combined",
             release,
             "offsets.topic.replication.factor=1",
@@ -366,9 +367,9 @@ class RehearsalConsequences {
   }
 
   @Reproduces(value = "KK2116", from = "4.3")
-  void emptyVotersThatAreFormattedEraseTheCluster(String release) throws Exception {
-    Rehearsal rehearsal = drill(
-        spoiled("three-combined", release),
+  void formattingEmptyVotersErasesCluster(String release) throws Exception {
+    Rehearsal rehearsal = rehearse(
+        editedBundle("three-combined", release),
         release,
         EnumSet.of(Step.FORM, Step.TOPICS, Step.DISKS));
     assertEquals(Verdict.BROKEN, rehearsal.verdict(), () -> shown(rehearsal));
@@ -377,8 +378,8 @@ class RehearsalConsequences {
   }
 
   @Reproduces(value = "KK2116", from = "4.3")
-  void guardedVotersRefuseAndNothingIsLost(String release) throws Exception {
-    Rehearsal rehearsal = drill(
+  void formatGuardPreventsDataLoss(String release) throws Exception {
+    Rehearsal rehearsal = rehearse(
         guarded("three-combined", release),
         release,
         EnumSet.of(Step.FORM, Step.TOPICS, Step.DISKS));
@@ -394,9 +395,9 @@ class RehearsalConsequences {
 
   @ParameterizedTest(name = "{0}")
   @ValueSource(strings = {"environment", "file", "script"})
-  void bundlesOfAForeignStyleHold(String name) throws Exception {
-    Rehearsal rehearsal =
-        drill(LocalBundles.foreign(name), FOREIGN_RELEASE, RehearsalSettings.DEFAULT_STEPS);
+  void passesWithHandWrittenBundles(String name) throws Exception {
+    Rehearsal rehearsal = rehearse(
+        LocalBundles.handWritten(name), HAND_WRITTEN_RELEASE, RehearsalSettings.DEFAULT_STEPS);
     assertHolds(rehearsal);
     assertEquals(
         List.of(Optional.of(true)),
@@ -404,13 +405,13 @@ class RehearsalConsequences {
   }
 
   @Test
-  void aMinimumOfAllReplicasInTheEnvironmentStopsWritesInARoll() throws Exception {
-    Rehearsal rehearsal = drill(
-        foreign(
+  void minIsrFromEnvironmentStopsWritesDuringRollingUpdate() throws Exception {
+    Rehearsal rehearsal = rehearse(
+        editedHandWrittenBundle(
             "environment",
             "KAFKA_MIN_INSYNC_REPLICAS\n          value: \"2\"",
             "KAFKA_MIN_INSYNC_REPLICAS\n          value: \"3\""),
-        FOREIGN_RELEASE,
+        HAND_WRITTEN_RELEASE,
         EnumSet.of(Step.FORM, Step.TOPICS, Step.ROLL, Step.VERIFY));
     assertFails(rehearsal, Step.ROLL, "writes stopped while events-2 was replaced");
     assertStops(rehearsal, Promise.WRITES, "an update");
@@ -418,9 +419,9 @@ class RehearsalConsequences {
   }
 
   @Test
-  void votersOfAMountedFileThatAreNotThePodsDoNotForm() throws Exception {
-    Rehearsal rehearsal = drill(
-        foreign(
+  void failsToFormWithWrongVoterIdsInMountedFile() throws Exception {
+    Rehearsal rehearsal = rehearse(
+        editedHandWrittenBundle(
             "file",
             "voters=0@events-0.events-peers.streaming.svc.cluster.local:9093,"
                 + "1@events-1.events-peers.streaming.svc.cluster.local:9093,"
@@ -428,7 +429,7 @@ class RehearsalConsequences {
             "voters=1@events-0.events-peers.streaming.svc.cluster.local:9093,"
                 + "2@events-1.events-peers.streaming.svc.cluster.local:9093,"
                 + "3@events-2.events-peers.streaming.svc.cluster.local:9093"),
-        FOREIGN_RELEASE,
+        HAND_WRITTEN_RELEASE,
         EnumSet.of(Step.FORM, Step.TOPICS));
     assertFails(rehearsal, Step.FORM, "events-0 is not started, because its disk is not formatted");
     assertFails(rehearsal, Step.FORM, "node id 0 must be included in the set of voters");
@@ -438,21 +439,22 @@ class RehearsalConsequences {
   }
 
   @Test
-  void aSingleReplicaOfAStartScriptStopsWithItsBroker() throws Exception {
-    Rehearsal rehearsal = drill(
-        foreign(
+  void singleReplicaFromStartScriptIsUnavailableDuringRollingUpdate() throws Exception {
+    Rehearsal rehearsal = rehearse(
+        editedHandWrittenBundle(
             "script",
             "default.replication.factor=3\n    min.insync.replicas=2",
             "default.replication.factor=1\n    min.insync.replicas=1"),
-        FOREIGN_RELEASE,
+        HAND_WRITTEN_RELEASE,
         EnumSet.of(Step.FORM, Step.TOPICS, Step.ROLL, Step.VERIFY));
     assertFails(rehearsal, Step.ROLL, "writes stopped while");
     assertStops(rehearsal, Promise.READS, "an update");
   }
 
-  private static ManifestModel foreign(String name, String from, String to) throws Exception {
+  private static ManifestModel editedHandWrittenBundle(String name, String from, String to)
+      throws Exception {
     Path copy = Path.of("target", "lab-bundles", "foreign-" + name).toAbsolutePath();
     CaseFiles.replace(copy, new TreeMap<>());
-    return LocalBundles.foreign(name, copy, from, to);
+    return LocalBundles.handWritten(name, copy, from, to);
   }
 }

@@ -12,7 +12,7 @@ import java.util.Set;
  * Reproduces the effects of replication and topic settings that Kafka accepts without a warning.
  */
 class ReplicationConsequences {
-  private static void assertSays(String text, String actual) {
+  private static void assertContains(String text, String actual) {
     assertTrue(actual.contains(text), () -> "expected: " + text + "\n" + actual);
   }
 
@@ -29,7 +29,7 @@ class ReplicationConsequences {
   }
 
   private static BareNode oneNode(BareNodes nodes, String... lines) throws Exception {
-    return nodes.node(0, more(nodes.combined(0, 0), lines)).format().serve();
+    return nodes.node(0, more(nodes.combined(0, 0), lines)).format().startAndAwaitClientPort();
   }
 
   private static BareOptions more(BareOptions options, String... lines) {
@@ -58,7 +58,7 @@ class ReplicationConsequences {
   }
 
   @Reproduces("KK3501")
-  void minimumEqualToTheFactorStopsWrites(String release) throws Exception {
+  void minIsrEqualToReplicationFactorStopsWrites(String release) throws Exception {
     try (BareNodes nodes = BareNodes.of(release)) {
       List<BareNode> brokers =
           twoBrokers(nodes, "default.replication.factor=2", "min.insync.replicas=2");
@@ -69,12 +69,12 @@ class ReplicationConsequences {
       brokers.get(follower).kill();
       awaitIsr(client, "orders", Set.of(1 - follower));
       client.with("retries=0", "enable.idempotence=false");
-      assertSays("NotEnoughReplicasException", client.refusal("produce", "orders", "1"));
+      assertContains("NotEnoughReplicasException", client.expectFailure("produce", "orders", "1"));
     }
   }
 
   @Reproduces("KK3502")
-  void minimumAboveTheFactorIsTheFactor(String release) throws Exception {
+  void minIsrIsCappedAtReplicationFactor(String release) throws Exception {
     try (BareNodes nodes = BareNodes.of(release)) {
       oneNode(nodes, "default.replication.factor=1", "min.insync.replicas=2");
       LabClient client = nodes.client(0);
@@ -85,7 +85,7 @@ class ReplicationConsequences {
   }
 
   @Reproduces("KK3503")
-  void singleReplicaIsAwayWithItsBroker(String release) throws Exception {
+  void singleReplicaIsOfflineWhenBrokerIsDown(String release) throws Exception {
     try (BareNodes nodes = BareNodes.of(release)) {
       List<BareNode> brokers = twoBrokers(nodes);
       LabClient client = nodes.client(0, 1);
@@ -93,13 +93,13 @@ class ReplicationConsequences {
       int leader = client.partitions("orders").get(0).leader();
       brokers.get(leader).kill();
       LabClient other = nodes.client(1 - leader);
-      assertSays("TimeoutException", other.refusal("produce", "orders", "1"));
+      assertContains("TimeoutException", other.expectFailure("produce", "orders", "1"));
       assertEquals(-1, other.partitions("orders").get(0).leader());
     }
   }
 
   @Reproduces("KK3504")
-  void oneCopyIsAcknowledged(String release) throws Exception {
+  void defaultMinIsrAcknowledgesSingleReplica(String release) throws Exception {
     try (BareNodes nodes = BareNodes.of(release)) {
       List<BareNode> brokers = twoBrokers(nodes, "default.replication.factor=2");
       LabClient client = nodes.client(0, 1);
@@ -113,7 +113,7 @@ class ReplicationConsequences {
   }
 
   @Reproduces("KK3505")
-  void transactionsStopWithTheFirstBroker(String release) throws Exception {
+  void transactionsStopAfterOneBrokerFailure(String release) throws Exception {
     try (BareNodes nodes = BareNodes.of(release)) {
       List<BareNode> brokers = twoBrokers(
           nodes,
@@ -127,12 +127,12 @@ class ReplicationConsequences {
       brokers.get(follower).kill();
       awaitIsr(client, "__transaction_state", Set.of(1 - follower));
       assertEquals(5, client.produce("orders", 5));
-      assertSays("TimeoutException", client.refusal("transact", "orders", "5"));
+      assertContains("TimeoutException", client.expectFailure("transact", "orders", "5"));
     }
   }
 
   @Reproduces("KK3506")
-  void controllersDecide(String release) throws Exception {
+  void controllerConfigDeterminesTopicDefaults(String release) throws Exception {
     try (BareNodes nodes = BareNodes.of(release)) {
       nodes.node(2, nodes.controller(2, 2)).format().start();
       for (int broker = 0; broker < 2; broker++) {
@@ -152,27 +152,30 @@ class ReplicationConsequences {
       client.produce("used", 1);
       assertEquals(2, client.describeTopic("used").replicationFactor());
       assertEquals(
-          nodes.since("4.1") ? "1" : "2",
+          nodes.isAtLeast("4.1") ? "1" : "2",
           client.topicOptions("used").get("min.insync.replicas").value());
     }
   }
 
   @Reproduces(value = "KK3507", from = "4.1")
-  void minimumOfTheFirstStartStays(String release) throws Exception {
+  void minIsrFromFirstStartPersists(String release) throws Exception {
     try (BareNodes nodes = BareNodes.of(release)) {
       BareNode node = oneNode(nodes, "min.insync.replicas=2");
       nodes.client(0).createTopic("orders", 1, 1);
-      node.kill().configure(node.options().with("min.insync.replicas", "1")).serve();
+      node.kill()
+          .configure(node.options().with("min.insync.replicas", "1"))
+          .startAndAwaitClientPort();
       LabClient client = nodes.client(0);
       LabClient.Option option = client.topicOptions("orders").get("min.insync.replicas");
       assertEquals(new LabClient.Option("2", "DYNAMIC_DEFAULT_BROKER_CONFIG"), option);
-      assertSays(
-          "min.insync.replicas", client.refusal("alter-broker", "0", "min.insync.replicas", "1"));
+      assertContains(
+          "min.insync.replicas",
+          client.expectFailure("alter-broker", "0", "min.insync.replicas", "1"));
     }
   }
 
   @Reproduces("KK3014")
-  void uncleanLeaderForgetsWhatWasAcknowledged(String release) throws Exception {
+  void uncleanElectionLosesAcknowledgedRecords(String release) throws Exception {
     try (BareNodes nodes = BareNodes.of(release)) {
       List<BareNode> brokers = twoBrokers(
           nodes,
@@ -187,43 +190,43 @@ class ReplicationConsequences {
       awaitIsr(client, "orders", Set.of(1 - stale));
       assertEquals(10, client.produce("orders", 10));
       brokers.get(1 - stale).kill();
-      brokers.get(stale).serve();
+      brokers.get(stale).startAndAwaitClientPort();
       awaitIsr(client, "orders", Set.of(stale));
-      brokers.get(1 - stale).serve();
+      brokers.get(1 - stale).startAndAwaitClientPort();
       awaitIsr(client, "orders", Set.of(0, 1));
-      client.patience(15);
+      client.setTimeoutSeconds(15);
       assertEquals(5, client.consume("orders", "readers", 10));
     }
   }
 
   @Reproduces("KK3006")
-  void factorsThatOneBrokerCannotHold(String release) throws Exception {
+  void replicationFactorAboveBrokerCountFails(String release) throws Exception {
     try (BareNodes nodes = BareNodes.of(release)) {
       BareNode node = oneNode(nodes, "default.replication.factor=3");
       LabClient client = nodes.client(0);
-      client.patience(5);
-      assertSays("InvalidReplicationFactorException", client.refusal("create", "orders"));
+      client.setTimeoutSeconds(5);
+      assertContains("InvalidReplicationFactorException", client.expectFailure("create", "orders"));
       client.createTopic("small", 1, 1);
       client.produce("small", 5);
       assertEquals(0, client.consume("small", "readers", 5));
-      assertSays("INVALID_REPLICATION_FACTOR", node.log());
-      assertSays("TimeoutException", client.refusal("transact", "small", "5"));
+      assertContains("INVALID_REPLICATION_FACTOR", node.log());
+      assertContains("TimeoutException", client.expectFailure("transact", "small", "5"));
     }
   }
 
   @Reproduces("KK3007")
-  void nobodyMakesTheTopic(String release) throws Exception {
+  void produceFailsWithoutTopicAutoCreation(String release) throws Exception {
     try (BareNodes nodes = BareNodes.of(release)) {
       oneNode(nodes, "auto.create.topics.enable=false");
       LabClient client = nodes.client(0);
-      assertSays("UnknownTopicOrPartitionException", client.refusal("reach", "orders"));
-      assertSays("not present in metadata", client.refusal("produce", "orders", "1"));
-      assertSays("UnknownTopicOrPartitionException", client.refusal("reach", "orders"));
+      assertContains("UnknownTopicOrPartitionException", client.expectFailure("reach", "orders"));
+      assertContains("not present in metadata", client.expectFailure("produce", "orders", "1"));
+      assertContains("UnknownTopicOrPartitionException", client.expectFailure("reach", "orders"));
     }
   }
 
   @Reproduces({"KK3008", "KK3011", "KK3012"})
-  void linesThatKafkaReadsOver(String release) throws Exception {
+  void misspelledMisplacedAndOverriddenLinesAreIgnored(String release) throws Exception {
     try (BareNodes nodes = BareNodes.of(release)) {
       oneNode(
           nodes,
@@ -258,30 +261,31 @@ class ReplicationConsequences {
   }
 
   @Reproduces("KK3013")
-  void whoeverAsksFirstMakesTheTopic(String release) throws Exception {
+  void firstProducerAutoCreatesTopicWithDefaults(String release) throws Exception {
     try (BareNodes nodes = BareNodes.of(release)) {
       oneNode(nodes);
       LabClient client = nodes.client(0);
       client.produce("orders", 1);
       assertEquals(new LabClient.Topic(1, 1), client.describeTopic("orders"));
-      assertSays("TopicExistsException", client.refusal("create-as", "orders", "12", "1"));
+      assertContains(
+          "TopicExistsException", client.expectFailure("create-as", "orders", "12", "1"));
     }
   }
 
   @Reproduces("KK3017")
-  void largeRequestEndsTheConnection(String release) throws Exception {
+  void oversizedRequestClosesConnection(String release) throws Exception {
     try (BareNodes nodes = BareNodes.of(release)) {
       BareNode node =
           oneNode(nodes, "socket.request.max.bytes=100000", "message.max.bytes=1000000");
       LabClient client = nodes.client(0);
       client.createTopic("orders", 1, 1);
-      assertSays("TimeoutException", client.refusal("produce-large", "orders", "200000"));
-      assertSays("InvalidReceiveException", node.log());
+      assertContains("TimeoutException", client.expectFailure("produce-large", "orders", "200000"));
+      assertContains("InvalidReceiveException", node.log());
     }
   }
 
   @Reproduces("KK3018")
-  void sessionShorterThanAHeartbeatIsFencedForEver(String release) throws Exception {
+  void brokerIsFencedWhenSessionIsShorterThanHeartbeat(String release) throws Exception {
     try (BareNodes nodes = BareNodes.of(release)) {
       BareNode controller =
           nodes.node(1, nodes.controller(1, 1).with("broker.session.timeout.ms", "1500"));
@@ -295,7 +299,7 @@ class ReplicationConsequences {
   }
 
   @Reproduces("KK3018")
-  void noSessionTimeoutIsAllowed(String release) throws Exception {
+  void consumersFailWhenMinSessionTimeoutExceedsMax(String release) throws Exception {
     try (BareNodes nodes = BareNodes.of(release)) {
       oneNode(
           nodes,
@@ -304,8 +308,9 @@ class ReplicationConsequences {
           "group.max.session.timeout.ms=50000");
       LabClient client = nodes.client(0);
       client.createTopic("orders", 1, 1);
-      assertSays(
-          "InvalidSessionTimeoutException", client.refusal("consume", "orders", "readers", "1"));
+      assertContains(
+          "InvalidSessionTimeoutException",
+          client.expectFailure("consume", "orders", "readers", "1"));
     }
   }
 
@@ -349,7 +354,7 @@ class ReplicationConsequences {
   }
 
   @Reproduces("KK5002")
-  void peersCannotFollowWhoTheyCannotFind(String release) throws Exception {
+  void replicationFailsWithUnresolvableAdvertisedHost(String release) throws Exception {
     try (BareNodes nodes = BareNodes.of(release)) {
       nodes.node(2, nodes.controller(2, 2)).format().start();
       String lag = "replica.lag.time.max.ms";
@@ -363,7 +368,7 @@ class ReplicationConsequences {
                   .with(lag, "3000")
                   .with("advertised.listeners", "PLAINTEXT://broker:9092"))
           .format()
-          .serve();
+          .startAndAwaitClientPort();
       found.awaitPort(BareNodes.CLIENT_PORT);
       LabClient client = nodes.client(0);
       client.createTopic("orders", 2, 2);
@@ -387,10 +392,10 @@ class ReplicationConsequences {
   }
 
   @Reproduces("KK5011")
-  void brokersOfOneAddressTakeEachOthersRequests(String release) throws Exception {
+  void produceFailsWhenBrokersAdvertiseSameAddress(String release) throws Exception {
     try (BareNodes nodes = BareNodes.of(release)) {
       nodes.node(2, nodes.controller(2, 2)).format().start();
-      nodes.node(0, nodes.broker(0, 2)).format().serve();
+      nodes.node(0, nodes.broker(0, 2)).format().startAndAwaitClientPort();
       nodes
           .node(1, nodes.broker(1, 2).with("advertised.listeners", "PLAINTEXT://kafka-0:9092"))
           .format()
@@ -398,7 +403,7 @@ class ReplicationConsequences {
       LabClient client = nodes.client(0);
       client.awaitQuorum(1, 2);
       client.createTopic("orders", 2, 1);
-      assertSays("Exception", client.refusal("produce", "orders", "20"));
+      assertContains("Exception", client.expectFailure("produce", "orders", "20"));
     }
   }
 
@@ -407,11 +412,11 @@ class ReplicationConsequences {
     try (BareNodes nodes = BareNodes.of(release)) {
       BareNode node = oneNode(nodes);
       nodes.client(0).produce("orders", 5);
-      node.stop().serve();
-      assertSays("clean shutdown file was found", node.log());
+      node.stop().startAndAwaitClientPort();
+      assertContains("clean shutdown file was found", node.log());
       assertFalse(node.log().contains("no clean shutdown file was found"));
-      node.kill().serve();
-      assertSays("no clean shutdown file was found", node.log());
+      node.kill().startAndAwaitClientPort();
+      assertContains("no clean shutdown file was found", node.log());
     }
   }
 }

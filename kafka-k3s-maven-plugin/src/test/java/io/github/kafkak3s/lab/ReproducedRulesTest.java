@@ -127,12 +127,12 @@ class ReproducedRulesTest {
   }
 
   @Test
-  void everyCaseIsOfARule() {
+  void everyTestReferencesExistingRule() {
     cases().keySet().forEach(rule -> assertTrue(RuleTable.find(rule).isPresent(), rule));
   }
 
   @Test
-  void everyRuleHasACaseOrAReason() {
+  void everyRuleHasTestOrReason() {
     Map<String, List<Method>> cases = cases();
     List<String> neither = RuleTable.rows().stream()
         .filter(row -> !row.check().isEmpty())

@@ -30,12 +30,12 @@ class RollingUpdateConsequences {
   private static final int SECONDS = 60;
 
   @Reproduces({})
-  void aBrokerIsReadyOnceItsReplicasAreInSync(String release) throws Exception {
+  void brokerIsReadyOnlyWhenReplicasAreInSync(String release) throws Exception {
     RollingUpdateTest.assertWaits(release);
   }
 
   @Reproduces("KK7003")
-  void writesStopWhereTheNextBrokerDoesNotWait(String release) throws Exception {
+  void writesStopWithTcpReadinessProbe(String release) throws Exception {
     Path bundle = Path.of("target", "lab-bundles", "port-probe").toAbsolutePath();
     ManifestModel byPort = LocalBundles.changed(
         CaseFiles.texts(GoldenBundles.deploy("smallest")),
@@ -46,7 +46,7 @@ class RollingUpdateConsequences {
   }
 
   @Reproduces({})
-  void writesContinueWhereItWaits(String release) throws Exception {
+  void writesContinueWithInSyncReadinessProbe(String release) throws Exception {
     assertEquals(2, fewestInSync("in sync", LocalBundles.golden("smallest"), release, true));
   }
 
@@ -66,7 +66,7 @@ class RollingUpdateConsequences {
     try (UpdatedCluster cluster = UpdatedCluster.of(bundle, release);
         LiveTraffic traffic = cluster.write("live")) {
       cluster.fill("live", 12);
-      cluster.limit(SLOW, "live");
+      cluster.throttle(SLOW, "live");
       cluster.loseDisk(cluster.pods().get(2));
       LabClient client = cluster.client();
       client.awaitQuorum(3, 3);
@@ -76,13 +76,13 @@ class RollingUpdateConsequences {
       AtomicInteger fewest = new AtomicInteger(3);
       AtomicInteger downs = new AtomicInteger();
       CompletableFuture<Void> copying =
-          waits ? cluster.limitAfter(SECONDS, FAST) : CompletableFuture.completedFuture(null);
+          waits ? cluster.throttleAfter(SECONDS, FAST) : CompletableFuture.completedFuture(null);
       UpdatedCluster.update(cluster.pods(), waits ? 10_000 : 30_000, () -> {
         for (LabClient.Partition partition : client.partitions("live")) {
           fewest.accumulateAndGet(partition.inSync().size(), Math::min);
         }
         if (!waits && downs.incrementAndGet() == cluster.pods().size()) {
-          cluster.limit(FAST);
+          cluster.throttle(FAST);
         }
       });
       copying.join();

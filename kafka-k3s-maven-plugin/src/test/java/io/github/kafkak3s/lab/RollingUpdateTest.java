@@ -19,7 +19,7 @@ import org.junit.jupiter.api.condition.OS;
 @Tag("slow")
 class RollingUpdateTest {
   @Test
-  void aBrokerIsReadyOnceItsReplicasAreInSync() throws Exception {
+  void brokerIsReadyOnlyWhenReplicasAreInSync() throws Exception {
     assertWaits(LabBundles.RELEASE);
   }
 
@@ -31,17 +31,17 @@ class RollingUpdateTest {
       LabClient client = cluster.client();
       client.createTopic("orders", 2, 3);
       cluster.fill("orders", 8);
-      cluster.limit(1_000, "orders");
+      cluster.throttle(1_000, "orders");
       LocalPod last = cluster.pod("kafka-2");
       last.kill();
       // The throttle does not apply to in-sync replicas, and a killed replica stays in the ISR for
       // a few seconds.
       awaitInSync(client, Set.of(0, 1));
       cluster.loseDisk(last);
-      String words = awaitWords(last);
+      String words = awaitProbeMessage(last);
       assertTrue(words.matches("kafka-2 copies [12] of 2 partitions"), words);
       assertEquals(State.STARTING, last.state());
-      cluster.limit(100_000_000);
+      cluster.throttle(100_000_000);
       LocalBundles.await(last, State.READY);
       assertInSync(client, Set.of(0, 1, 2));
 
@@ -63,7 +63,7 @@ class RollingUpdateTest {
     }
   }
 
-  private static String awaitWords(LocalPod pod) throws Exception {
+  private static String awaitProbeMessage(LocalPod pod) throws Exception {
     for (int i = 0; i < 600; i++) {
       Optional<String> words =
           pod.lastErrors().stream().filter(line -> line.contains("copies")).findFirst();

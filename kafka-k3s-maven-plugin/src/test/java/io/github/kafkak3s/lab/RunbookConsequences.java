@@ -51,12 +51,12 @@ class RunbookConsequences {
     }
   }
 
-  private static String line(String release) {
+  private static String minorVersion(String release) {
     return release.substring(0, release.lastIndexOf('.'));
   }
 
   /** Returns the tested release of the previous minor version. */
-  private static String before(String release) {
+  private static String previousRelease(String release) {
     return LabBundles.RELEASES.get(LabBundles.RELEASES.indexOf(release) - 1);
   }
 
@@ -72,15 +72,15 @@ class RunbookConsequences {
   }
 
   @Reproduces(value = "KK9516", from = "4.0")
-  void anUpgradeThenALostDiskThenARestart(String release) throws Exception {
+  void survivesUpgradeThenDiskLossThenRestart(String release) throws Exception {
     LabKubectl.assumeTools(release);
-    try (BareNodes nodes = BareNodes.of(before(release))) {
+    try (BareNodes nodes = BareNodes.of(previousRelease(release))) {
       List<BareNode> three = three(nodes);
       for (BareNode node : three) {
         node.format();
       }
       serve(three);
-      LabClient client = patient(nodes);
+      LabClient client = clientWithLongTimeouts(nodes);
       client.awaitQuorum(3, 3);
       write(client, "orders", 100);
 
@@ -88,18 +88,19 @@ class RunbookConsequences {
       for (int id = 2; id >= 0; id--) {
         three.get(id).stop();
         write(client, "without-" + id, 10);
-        three.get(id).upgrade(newer).serve();
+        three.get(id).upgrade(newer).startAndAwaitClientPort();
         client.awaitQuorum(3, 3);
       }
       LabKubectl kubectl = new LabKubectl(newer);
       awaitFullIsr(kubectl);
       Runbook running = Runbook.of(RUNNING);
-      String said = kubectl.run(running.block("upgrade --metadata", " 4.3", " " + line(release)));
+      String said =
+          kubectl.run(running.block("upgrade --metadata", " 4.3", " " + minorVersion(release)));
       assertTrue(said.contains("metadata.version was upgraded"), said);
       assertEquals("0", level(kubectl, "kraft.version"));
-      assertTrue(level(kubectl, "metadata.version").startsWith(line(release)));
+      assertTrue(level(kubectl, "metadata.version").startsWith(minorVersion(release)));
 
-      three.get(2).kill().loseDisk().format().serve();
+      three.get(2).kill().loseDisk().format().startAndAwaitClientPort();
       client.awaitQuorum(3, 3);
       assertFalse(quorum(kubectl).contains("Observer"));
       awaitFullIsr(kubectl);
@@ -114,24 +115,24 @@ class RunbookConsequences {
   }
 
   @Reproduces(value = "KK2103", from = "4.1")
-  void aConvertedQuorumForgetsAVoterWithANewDisk(String release) throws Exception {
+  void dynamicQuorumNeedsVoterReaddedAfterDiskLoss(String release) throws Exception {
     LabKubectl.assumeTools(release);
     try (BareNodes nodes = BareNodes.of(release)) {
       List<BareNode> three = three(nodes);
       for (BareNode node : three) {
-        node.format("--release-version", line(before(release)));
+        node.format("--release-version", minorVersion(previousRelease(release)));
       }
       serve(three);
-      LabClient client = patient(nodes);
+      LabClient client = clientWithLongTimeouts(nodes);
       client.awaitQuorum(3, 3);
       write(client, "orders", 100);
       LabKubectl kubectl = new LabKubectl(nodes.machine());
       Runbook running = Runbook.of(RUNNING);
       kubectl.run(running.block(
-          "upgrade --metadata", "--metadata 4.3", "--release-version " + line(release)));
+          "upgrade --metadata", "--metadata 4.3", "--release-version " + minorVersion(release)));
       assertEquals("1", level(kubectl, "kraft.version"));
 
-      three.get(2).kill().loseDisk().format().serve();
+      three.get(2).kill().loseDisk().format().startAndAwaitClientPort();
       awaitFullIsr(kubectl);
       String twice = quorum(kubectl);
       assertTrue(twice.contains("Observer"), twice);
@@ -153,7 +154,7 @@ class RunbookConsequences {
 
   /** Retries a command while the controllers elect a leader, as the runbook instructs. */
   static String repeat(LabKubectl kubectl, String command) throws Exception {
-    BareNode.Ended ended = kubectl.tryRun(command);
+    BareNode.ProcessResult ended = kubectl.tryRun(command);
     for (int i = 0; i < 10 && ended.output().contains("NotLeaderOrFollowerException"); i++) {
       Thread.sleep(2_000);
       ended = kubectl.tryRun(command);
@@ -162,9 +163,9 @@ class RunbookConsequences {
     return ended.output();
   }
 
-  private static LabClient patient(BareNodes nodes) throws Exception {
+  private static LabClient clientWithLongTimeouts(BareNodes nodes) throws Exception {
     LabClient client = nodes.client(0, 1, 2);
-    client.patience(150);
+    client.setTimeoutSeconds(150);
     client.with(
         "default.api.timeout.ms=120000",
         "request.timeout.ms=20000",
@@ -193,14 +194,16 @@ class RunbookConsequences {
   }
 
   @Reproduces(value = "KK9510", from = "4.1")
-  void theCommandChangesTheMinimumAtOnce(String release) throws Exception {
+  void documentedCommandChangesMinIsrImmediately(String release) throws Exception {
     LabKubectl.assumeTools(release);
     try (BareNodes nodes = BareNodes.of(release)) {
       BareNode node = nodes.node(0, nodes.combined(0, 0).with("min.insync.replicas", "1"));
-      node.format().serve();
+      node.format().startAndAwaitClientPort();
       LabClient client = nodes.client(0);
       client.createTopic("orders", 1, 1);
-      node.stop().configure(node.options().with("min.insync.replicas", "2")).serve();
+      node.stop()
+          .configure(node.options().with("min.insync.replicas", "2"))
+          .startAndAwaitClientPort();
       assertEquals("1", client.topicOptions("orders").get("min.insync.replicas").value());
       String command = Runbook.of("docs/rules/KK9510-min-isr-change-ignored.md")
           .block("kafka-configs.sh", "mvn kafka-k3s:generate -Dkafka-k3s.accept=KK9510\n", "");
@@ -210,15 +213,15 @@ class RunbookConsequences {
   }
 
   @Reproduces({"KK9505", "KK9508"})
-  void oldTopicsGetTheirReplicasAndABrokerThatLeftIsForgotten(String release) throws Exception {
+  void documentedCommandsReassignReplicasAndUnregisterBroker(String release) throws Exception {
     LabKubectl.assumeTools(release);
     try (BareNodes nodes = BareNodes.of(release)) {
-      nodes.node(0, nodes.combined(0, 0)).format().serve();
+      nodes.node(0, nodes.combined(0, 0)).format().startAndAwaitClientPort();
       LabClient client = nodes.client(0);
       client.createTopic("orders", 2, 1);
       assertEquals(100, client.produce("orders", 100));
-      BareNode second = nodes.node(1, nodes.broker(1, 0)).format().serve();
-      nodes.node(2, nodes.broker(2, 0)).format().serve();
+      BareNode second = nodes.node(1, nodes.broker(1, 0)).format().startAndAwaitClientPort();
+      nodes.node(2, nodes.broker(2, 0)).format().startAndAwaitClientPort();
       client.awaitQuorum(1, 3);
       assertEquals(Set.of(0), client.partitions("orders").get(0).replicas());
 

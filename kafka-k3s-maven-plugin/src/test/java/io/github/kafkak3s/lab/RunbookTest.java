@@ -28,12 +28,12 @@ class RunbookTest {
           .filter(file -> file.toString().endsWith(".md"))
           .map(file -> repository.relativize(file).toString())
           .sorted()
-          .filter(RunbookTest::speaksToACluster)
+          .filter(RunbookTest::usesKubectl)
           .toList();
     }
   }
 
-  private static boolean speaksToACluster(String page) {
+  private static boolean usesKubectl(String page) {
     try {
       return Runbook.of(page).blocks().stream().anyMatch(block -> block.contains("kubectl "));
     } catch (Exception e) {
@@ -43,7 +43,7 @@ class RunbookTest {
 
   @ParameterizedTest
   @MethodSource("pages")
-  void commandsCanBeCopied(String page) throws Exception {
+  void commandsAreValidShellAndUseKnownTools(String page) throws Exception {
     for (String block : Runbook.of(page).blocks()) {
       Process shell =
           new ProcessBuilder("/bin/sh", "-n").redirectErrorStream(true).start();

@@ -40,7 +40,7 @@ class SchemaTest {
 
   @ParameterizedTest
   @MethodSource("io.github.kafkak3s.lab.LabBundles#everyBundle")
-  void takeEveryDocument(Path bundle) throws Exception {
+  void acceptsEveryGeneratedManifest(Path bundle) throws Exception {
     for (Manifest manifest : Manifest.of(bundle)) {
       for (Path release : releases()) {
         assertEquals(
@@ -52,7 +52,7 @@ class SchemaTest {
   }
 
   @Test
-  void refuseAnUnknownFieldFarDown() throws Exception {
+  void rejectsDeeplyNestedUnknownField() throws Exception {
     Manifest statefulSet = Manifest.of(LabBundles.bundle("three-combined")).stream()
         .filter(manifest -> manifest.is("StatefulSet"))
         .findFirst()

@@ -32,11 +32,11 @@ class SecuredClusterTest {
       """;
 
   @Test
-  void letsInWhomKafkaYamlDeclares() throws Exception {
+  void grantsOnlyDeclaredAccess() throws Exception {
     try (EmittedCluster cluster = EmittedCluster.of(LabBundles.RELEASE, ONE_NODE)) {
       cluster.boot();
       cluster.provision();
-      assertGuarded(cluster);
+      assertAccessControl(cluster);
       Path totals = cluster.client("orders-user-totals");
       assertEquals(5, cluster.as(totals).produce("totals-app-sum-changelog", 5));
       assertEquals(5, cluster.as(totals).consume("totals-app-sum-changelog", "totals-app", 5));
@@ -50,21 +50,21 @@ class SecuredClusterTest {
 
   /** A fresh clone has no Secrets, and new Secrets must be compatible with the running cluster. */
   @Test
-  void letsInAUserWhoIsAddedFromAFreshClone() throws Exception {
+  void acceptsUserAddedFromFreshClone() throws Exception {
     try (EmittedCluster cluster = EmittedCluster.of(LabBundles.RELEASE, ONE_NODE)) {
       cluster.boot();
       cluster.provision();
-      cluster.cloneAfresh();
+      cluster.simulateFreshClone();
       cluster.change(ONE_NODE + "    audit: {writes: [orders.audit]}\n");
       cluster.provision();
       Path audit = cluster.client("orders-user-audit");
       assertEquals(5, cluster.as(audit).produce("orders.audit", 5));
-      assertGuarded(cluster);
+      assertAccessControl(cluster);
     }
   }
 
   /** Asserts the allowed and denied operations for the topics and users in {@code ONE_NODE}. */
-  static void assertGuarded(EmittedCluster cluster) throws Exception {
+  static void assertAccessControl(EmittedCluster cluster) throws Exception {
     String topic = "orders.placed";
     Path shop = cluster.client("orders-user-shop");
     Path billing = cluster.client("orders-user-billing");
@@ -90,7 +90,7 @@ class SecuredClusterTest {
 
   static void assertRefused(String words, EmittedCluster cluster, Path client, String... request)
       throws Exception {
-    String refusal = cluster.as(client).refusal(request);
+    String refusal = cluster.as(client).expectFailure(request);
     assertTrue(refusal.contains(words), () -> words + " expected: " + refusal);
   }
 }

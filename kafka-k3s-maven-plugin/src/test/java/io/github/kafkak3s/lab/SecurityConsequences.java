@@ -18,7 +18,7 @@ class SecurityConsequences {
 
   private static final char[] SECRET = "secret".toCharArray();
 
-  private static void assertSays(String text, String actual) {
+  private static void assertContains(String text, String actual) {
     assertTrue(
         actual.contains(text),
         () -> "expected: " + text + "\n" + actual.substring(Math.max(0, actual.length() - 4_000)));
@@ -29,16 +29,16 @@ class SecurityConsequences {
   }
 
   @Reproduces("KK8012")
-  void nodeThatIsNoSuperUserIsLockedOut(String release) throws Exception {
+  void nodeExitsWhenNotSuperUser(String release) throws Exception {
     try (BareNodes nodes = BareNodes.of(release)) {
       BareNode node = nodes.node(0, authorized(nodes)).format().start();
-      BareNode.Ended ended = node.awaitEnd();
-      assertTrue(ended.refusedWith("CLUSTER_AUTHORIZATION_FAILED"), ended::toString);
+      BareNode.ProcessResult ended = node.awaitExit();
+      assertTrue(ended.failedWith("CLUSTER_AUTHORIZATION_FAILED"), ended::toString);
     }
   }
 
   @Reproduces("KK8012")
-  void brokersLogInAsAUserOfTheirList(String release) throws Exception {
+  void replicationFailsWhenBrokerUserIsMissingFromJaas(String release) throws Exception {
     String module = "org.apache.kafka.common.security.plain.PlainLoginModule required ";
     String shop = "username=\"shop\" password=\"secret\"";
     try (BareNodes nodes = BareNodes.of(release)) {
@@ -52,7 +52,7 @@ class SecurityConsequences {
             .with(
                 "listener.name.plaintext.plain.sasl.jaas.config",
                 module + "username=\"kafka\" password=\"secret\" user_shop=\"secret\";");
-        broker = nodes.node(id, options).format().serve();
+        broker = nodes.node(id, options).format().startAndAwaitClientPort();
       }
       LabClient client = nodes.client(0, 1);
       client.with(
@@ -70,7 +70,7 @@ class SecurityConsequences {
       nodes
           .node(0, authorized(nodes).with("super.users", "User:ANONYMOUS"))
           .format()
-          .serve();
+          .startAndAwaitClientPort();
       LabClient client = nodes.client(0);
       client.createTopic("orders", 1, 1);
       client.restrict("orders", "User:alice");
@@ -79,33 +79,34 @@ class SecurityConsequences {
   }
 
   @Reproduces("KK8013")
-  void firstAclShutsOutEverybodyElse(String release) throws Exception {
+  void firstAclDeniesAllOtherUsers(String release) throws Exception {
     try (BareNodes nodes = BareNodes.of(release)) {
       nodes
           .node(0, authorized(nodes).with("allow.everyone.if.no.acl.found", "true"))
           .format()
-          .serve();
+          .startAndAwaitClientPort();
       LabClient client = nodes.client(0);
       client.createTopic("orders", 1, 1);
       assertEquals(5, client.produce("orders", 5));
       client.restrict("orders", "User:alice");
-      assertSays("TopicAuthorizationException", client.refusal("produce", "orders", "1"));
+      assertContains("TopicAuthorizationException", client.expectFailure("produce", "orders", "1"));
     }
   }
 
   @Reproduces("KK8015")
-  void votersCannotLogInBeforeTheFirstLeader(String release) throws Exception {
+  void scramBetweenControllersPreventsFirstElection(String release) throws Exception {
     String jaas = "org.apache.kafka.common.security.scram.ScramLoginModule required "
         + "username=\"kafka\" password=\"secret\";";
     try (BareNodes nodes = BareNodes.of(release)) {
-      BareNode first = nodes.node(0, BareNodes.impatient(scram(nodes, 0, jaas)));
-      BareNode second = nodes.node(1, BareNodes.impatient(scram(nodes, 1, jaas)));
+      BareNode first = nodes.node(0, BareNodes.withShortRegistrationTimeout(scram(nodes, 0, jaas)));
+      BareNode second =
+          nodes.node(1, BareNodes.withShortRegistrationTimeout(scram(nodes, 1, jaas)));
       for (BareNode node : List.of(first, second)) {
         node.format("--add-scram", "SCRAM-SHA-512=[name=kafka,password=secret]").start();
       }
-      assertEquals(1, first.awaitEnd().exit());
-      assertEquals(1, second.awaitEnd().exit());
-      assertSays("Authentication failed", first.log() + second.log());
+      assertEquals(1, first.awaitExit().exit());
+      assertEquals(1, second.awaitExit().exit());
+      assertContains("Authentication failed", first.log() + second.log());
     }
   }
 
@@ -119,28 +120,33 @@ class SecurityConsequences {
   }
 
   @Reproduces("KK8017")
-  void certificateOfAnyNamePasses(String release) throws Exception {
+  void anyCertificateNamePassesWithoutHostnameVerification(String release) throws Exception {
     try (BareNodes nodes = BareNodes.of(release)) {
       BareOptions checked = tls(nodes, certificate(nodes.root()));
-      BareNode refused = nodes.node(0, BareNodes.impatient(checked)).format().start();
-      BareNode.Ended ended = refused.awaitEnd();
+      BareNode refused = nodes
+          .node(0, BareNodes.withShortRegistrationTimeout(checked))
+          .format()
+          .start();
+      BareNode.ProcessResult ended = refused.awaitExit();
       assertEquals(1, ended.exit());
-      assertSays("SSL handshake failed", ended.output());
-      nodes.node(0, checked.with("ssl.endpoint.identification.algorithm", "")).serve();
+      assertContains("SSL handshake failed", ended.output());
+      nodes
+          .node(0, checked.with("ssl.endpoint.identification.algorithm", ""))
+          .startAndAwaitClientPort();
     }
   }
 
   @Reproduces("KK5019")
-  void keyOfTheOlderFormIsNotRead(String release) throws Exception {
+  void nonPkcs8KeyIsRejected(String release) throws Exception {
     try (BareNodes nodes = BareNodes.of(release)) {
       BareOptions options = nodes
           .combined(0, 0)
           .with("listener.security.protocol.map", "PLAINTEXT:PLAINTEXT,CONTROLLER:SSL")
           .with("ssl.keystore.type", "PEM")
           .with("ssl.keystore.location", olderPem(nodes.root()).toString());
-      BareNode.Ended ended = nodes.node(0, options).format().start().awaitEnd();
+      BareNode.ProcessResult ended = nodes.node(0, options).format().start().awaitExit();
       assertEquals(1, ended.exit());
-      assertSays("Private key could not be loaded", ended.output());
+      assertContains("Private key could not be loaded", ended.output());
     }
   }
 

@@ -12,7 +12,7 @@ class StartConsequences {
   private static final String MAP = "listener.security.protocol.map";
 
   /** Returns a minimal working config. Each test breaks one part of it. */
-  private static BareOptions sound(BareNodes nodes) {
+  private static BareOptions validConfig(BareNodes nodes) {
     return nodes
         .combined(0, 0)
         .with("offsets.topic.replication.factor", "1")
@@ -22,12 +22,12 @@ class StartConsequences {
 
   private static void assertStartFails(BareNodes nodes, BareOptions options, String message)
       throws Exception {
-    BareNode.Ended ended = nodes.node(0, options).start().awaitEnd();
-    assertTrue(ended.refusedWith(message), () -> "expected: " + message + "\n" + ended);
+    BareNode.ProcessResult ended = nodes.node(0, options).start().awaitExit();
+    assertTrue(ended.failedWith(message), () -> "expected: " + message + "\n" + ended);
   }
 
   private static String idsDiffer(BareNodes nodes) {
-    return nodes.since("4.4")
+    return nodes.isAtLeast("4.4")
         ? "`node.id` and `broker.id` must be set to the same value"
         : "You must set `node.id` to the same value as `broker.id`";
   }
@@ -36,30 +36,32 @@ class StartConsequences {
   void placeholdersAreNotExpanded(String release) throws Exception {
     try (BareNodes nodes = BareNodes.of(release)) {
       assertStartFails(
-          nodes, sound(nodes).with("node.id", "${KAFKA_NODE_ID}"), "Not a number of type INT");
+          nodes,
+          validConfig(nodes).with("node.id", "${KAFKA_NODE_ID}"),
+          "Not a number of type INT");
       assertStartFails(
           nodes,
-          sound(nodes).with("advertised.listeners", "PLAINTEXT://${HOSTNAME}:9092"),
+          validConfig(nodes).with("advertised.listeners", "PLAINTEXT://${HOSTNAME}:9092"),
           "Unable to parse PLAINTEXT://${HOSTNAME}:9092 to a broker endpoint");
       assertStartFails(
           nodes,
-          sound(nodes).with("controller.quorum.voters", "${VOTERS}"),
+          validConfig(nodes).with("controller.quorum.voters", "${VOTERS}"),
           "Each entry should be in the form");
     }
   }
 
   @Reproduces("KK3001")
-  void namesWithoutBracesAreNoAddresses(String release) throws Exception {
+  void shellVariablesInAddressesAreNotExpanded(String release) throws Exception {
     try (BareNodes nodes = BareNodes.of(release)) {
       assertStartFails(
           nodes,
-          sound(nodes).with("advertised.listeners", "PLAINTEXT://$HOSTNAME:9092"),
+          validConfig(nodes).with("advertised.listeners", "PLAINTEXT://$HOSTNAME:9092"),
           "Unable to parse PLAINTEXT://$HOSTNAME:9092 to a broker endpoint");
       assertStartFails(
           nodes,
-          sound(nodes).with("controller.quorum.voters", "0@$CONTROLLER:9093"),
+          validConfig(nodes).with("controller.quorum.voters", "0@$CONTROLLER:9093"),
           // 3.9 accepts the entry with the host CONTROLLER and then fails on the unformatted disk.
-          nodes.since("4.0")
+          nodes.isAtLeast("4.0")
               ? "Failed to parse host name from entry 0@$CONTROLLER:9093"
               : "No readable meta.properties files found.");
     }
@@ -70,7 +72,7 @@ class StartConsequences {
     try (BareNodes nodes = BareNodes.of(release)) {
       assertStartFails(
           nodes,
-          sound(nodes).with("listeners", "PLAINTEXT://:9092 CONTROLLER://:9093"),
+          validConfig(nodes).with("listeners", "PLAINTEXT://:9092 CONTROLLER://:9093"),
           "No security protocol defined for listener PLAINTEXT://:9092 CONTROLLER");
     }
   }
@@ -80,8 +82,8 @@ class StartConsequences {
     try (BareNodes nodes = BareNodes.of(release)) {
       assertStartFails(
           nodes,
-          sound(nodes).without("process.roles"),
-          nodes.since("4.0")
+          validConfig(nodes).without("process.roles"),
+          nodes.isAtLeast("4.0")
               ? "Missing required configuration \"process.roles\" which has no default value"
               : "No security protocol defined for listener CONTROLLER");
     }
@@ -90,7 +92,7 @@ class StartConsequences {
   @Reproduces({"KK3003", "KK4008"})
   void brokerIdIsAnAliasAndBothMustAgree(String release) throws Exception {
     try (BareNodes nodes = BareNodes.of(release)) {
-      BareOptions nameless = sound(nodes).without("node.id");
+      BareOptions nameless = validConfig(nodes).without("node.id");
       assertEquals(
           0,
           nodes
@@ -100,24 +102,24 @@ class StartConsequences {
       assertStartFails(
           nodes,
           nameless,
-          nodes.since("4.0")
+          nodes.isAtLeast("4.0")
               ? "Missing required configuration \"node.id\""
               : "Missing configuration `node.id` which is required");
-      assertStartFails(nodes, sound(nodes).with("broker.id", "1"), idsDiffer(nodes));
+      assertStartFails(nodes, validConfig(nodes).with("broker.id", "1"), idsDiffer(nodes));
     }
   }
 
   @Reproduces({"KK3004", "KK4002"})
-  void emptyDiskIsNotFormattedByTheStart(String release) throws Exception {
+  void startFailsOnUnformattedDisk(String release) throws Exception {
     try (BareNodes nodes = BareNodes.of(release)) {
-      assertStartFails(nodes, sound(nodes), "No readable meta.properties files found.");
+      assertStartFails(nodes, validConfig(nodes), "No readable meta.properties files found.");
     }
   }
 
   @Reproduces("KK3005")
-  void mapIsDerivedOnlyWhileItIsAbsent(String release) throws Exception {
+  void protocolMapDefaultAppliesOnlyWhenUnset(String release) throws Exception {
     try (BareNodes nodes = BareNodes.of(release)) {
-      BareOptions derived = sound(nodes).without(MAP);
+      BareOptions derived = validConfig(nodes).without(MAP);
       assertEquals(0, nodes.node(0, derived).tryFormat(BareNodes.CLUSTER_ID).exit());
       assertStartFails(
           nodes,
@@ -133,14 +135,14 @@ class StartConsequences {
   }
 
   @Reproduces("KK3009")
-  void valuesAreCheckedAtTheStart(String release) throws Exception {
+  void invalidValuesFailAtStartup(String release) throws Exception {
     try (BareNodes nodes = BareNodes.of(release)) {
       assertStartFails(
           nodes,
-          sound(nodes).with("num.partitions", "many"),
+          validConfig(nodes).with("num.partitions", "many"),
           "Invalid value many for configuration num.partitions: Not a number of type INT");
-      BareOptions small = sound(nodes).with("log.segment.bytes", "1024");
-      if (nodes.since("4.0")) {
+      BareOptions small = validConfig(nodes).with("log.segment.bytes", "1024");
+      if (nodes.isAtLeast("4.0")) {
         assertStartFails(nodes, small, "Invalid value 1024 for configuration log.segment.bytes");
       } else {
         assertEquals(0, nodes.node(0, small).tryFormat(BareNodes.CLUSTER_ID).exit());
@@ -151,7 +153,7 @@ class StartConsequences {
   @Reproduces(
       value = {"KK3010", "KK3019"},
       from = "4.0")
-  void zooKeeperIsGone(String release) throws Exception {
+  void zooKeeperConfigFailsAtStartup(String release) throws Exception {
     try (BareNodes nodes = BareNodes.of(release)) {
       assertStartFails(
           nodes,
@@ -161,9 +163,9 @@ class StartConsequences {
   }
 
   @Reproduces("KK3012")
-  void twoIdsMustAgree(String release) throws Exception {
+  void brokerIdMustMatchNodeId(String release) throws Exception {
     try (BareNodes nodes = BareNodes.of(release)) {
-      assertStartFails(nodes, sound(nodes).and("broker.id=7"), idsDiffer(nodes));
+      assertStartFails(nodes, validConfig(nodes).and("broker.id=7"), idsDiffer(nodes));
     }
   }
 
@@ -172,7 +174,7 @@ class StartConsequences {
     try (BareNodes nodes = BareNodes.of(release)) {
       assertStartFails(
           nodes,
-          sound(nodes).with("replica.lag.time.max.ms", "400"),
+          validConfig(nodes).with("replica.lag.time.max.ms", "400"),
           "replica.fetch.wait.max.ms should always be less than or equal to replica.lag.time.max.ms");
     }
   }
@@ -182,7 +184,7 @@ class StartConsequences {
     try (BareNodes nodes = BareNodes.of(release)) {
       assertStartFails(
           nodes,
-          sound(nodes).and("queued.max.request.bytes=52428800"),
+          validConfig(nodes).and("queued.max.request.bytes=52428800"),
           "queued.max.request.bytes must be larger or equal to socket.request.max.bytes");
     }
   }
@@ -190,19 +192,19 @@ class StartConsequences {
   @Reproduces("KK3020")
   void tieredStorageNeedsItsClass(String release) throws Exception {
     try (BareNodes nodes = BareNodes.of(release)) {
-      BareNode.Ended ended = nodes
-          .node(0, sound(nodes).and("remote.log.storage.system.enable=true"))
+      BareNode.ProcessResult ended = nodes
+          .node(0, validConfig(nodes).and("remote.log.storage.system.enable=true"))
           .format()
           .start()
-          .awaitEnd();
-      assertTrue(ended.refusedWith("RemoteLogManager.createRemoteStorageManager"), ended::toString);
+          .awaitExit();
+      assertTrue(ended.failedWith("RemoteLogManager.createRemoteStorageManager"), ended::toString);
     }
   }
 
   @Reproduces("KK3020")
-  void optionsOfTieredStorageMustFitTheOthers(String release) throws Exception {
+  void inconsistentTieredStorageSettingsFailAtStartup(String release) throws Exception {
     try (BareNodes nodes = BareNodes.of(release)) {
-      BareOptions tiered = sound(nodes)
+      BareOptions tiered = validConfig(nodes)
           .and("remote.log.storage.system.enable=true")
           .and("remote.log.storage.manager.class.name=com.example.Segments");
       nodes.node(0, tiered).format();
@@ -222,7 +224,7 @@ class StartConsequences {
     String module = "org.apache.kafka.common.security.plain.PlainLoginModule required "
         + "username=\"kafka\" password=\"secret\" user_kafka=\"secret\"";
     try (BareNodes nodes = BareNodes.of(release)) {
-      BareOptions sasl = sound(nodes)
+      BareOptions sasl = validConfig(nodes)
           .with(MAP, "PLAINTEXT:SASL_PLAINTEXT,CONTROLLER:PLAINTEXT")
           .with("inter.broker.listener.name", "PLAINTEXT")
           .with("sasl.enabled.mechanisms", "PLAIN")
@@ -244,18 +246,18 @@ class StartConsequences {
     try (BareNodes nodes = BareNodes.of(release)) {
       assertStartFails(
           nodes,
-          sound(nodes).with("listeners", nodes.listener("PLAINTEXT", 0)),
+          validConfig(nodes).with("listeners", nodes.listener("PLAINTEXT", 0)),
           "controller.listener.names must contain at least one value appearing in the 'listeners' "
               + "configuration when running the KRaft controller role");
     }
   }
 
   @Reproduces("KK5002")
-  void wildcardIsNoAddress(String release) throws Exception {
+  void wildcardAddressCannotBeAdvertised(String release) throws Exception {
     try (BareNodes nodes = BareNodes.of(release)) {
       assertStartFails(
           nodes,
-          sound(nodes).with("advertised.listeners", "PLAINTEXT://0.0.0.0:9092"),
+          validConfig(nodes).with("advertised.listeners", "PLAINTEXT://0.0.0.0:9092"),
           "advertised.listeners cannot use the nonroutable meta-address 0.0.0.0");
     }
   }
@@ -265,16 +267,16 @@ class StartConsequences {
     try (BareNodes nodes = BareNodes.of(release)) {
       assertStartFails(
           nodes,
-          sound(nodes).with("listeners", "PLAINTEXT://:9093,CONTROLLER://:9093"),
+          validConfig(nodes).with("listeners", "PLAINTEXT://:9093,CONTROLLER://:9093"),
           "Each listener must have a different port");
       assertStartFails(
           nodes,
-          sound(nodes).with("inter.broker.listener.name", "REPLICATION"),
+          validConfig(nodes).with("inter.broker.listener.name", "REPLICATION"),
           "Listener with name REPLICATION defined in inter.broker.listener.name not found in "
               + "listener.security.protocol.map");
       assertStartFails(
           nodes,
-          sound(nodes).with("inter.broker.listener.name", "CONTROLLER"),
+          validConfig(nodes).with("inter.broker.listener.name", "CONTROLLER"),
           "inter.broker.listener.name must be a listener name defined in advertised.listeners");
     }
   }
@@ -282,9 +284,9 @@ class StartConsequences {
   @Reproduces("KK6003")
   void lostAndFoundStopsTheBroker(String release) throws Exception {
     try (BareNodes nodes = BareNodes.of(release)) {
-      BareNode node = nodes.node(0, sound(nodes)).format();
+      BareNode node = nodes.node(0, validConfig(nodes)).format();
       Files.createDirectory(node.disk().resolve("lost+found"));
-      BareNode.Ended ended = node.start().awaitEnd();
+      BareNode.ProcessResult ended = node.start().awaitExit();
       assertTrue(ended.exit() != 0);
       assertTrue(
           ended.output().contains("lost+found' is not in the form of topic-partition"),
@@ -293,12 +295,13 @@ class StartConsequences {
   }
 
   @Reproduces("KK7010")
-  void cleanersBufferMustFitTheHeap(String release) throws Exception {
+  void logCleanerBufferMustFitInHeap(String release) throws Exception {
     try (BareNodes nodes = BareNodes.of(release)) {
-      BareNode node =
-          nodes.node(0, sound(nodes).without("log.cleaner.dedupe.buffer.size")).format();
-      BareNode.Ended ended = node.start("-Xmx128m").awaitEnd();
-      assertTrue(ended.refusedWith("java.lang.OutOfMemoryError: Java heap space"), ended::toString);
+      BareNode node = nodes
+          .node(0, validConfig(nodes).without("log.cleaner.dedupe.buffer.size"))
+          .format();
+      BareNode.ProcessResult ended = node.start("-Xmx128m").awaitExit();
+      assertTrue(ended.failedWith("java.lang.OutOfMemoryError: Java heap space"), ended::toString);
     }
   }
 
@@ -307,7 +310,7 @@ class StartConsequences {
     try (BareNodes nodes = BareNodes.of(release)) {
       assertStartFails(
           nodes,
-          sound(nodes).with("controller.quorum.voters", BareNodes.voters(1, 2, 3)),
+          validConfig(nodes).with("controller.quorum.voters", BareNodes.voters(1, 2, 3)),
           "If process.roles contains the 'controller' role, the node id 0 must be included in the "
               + "set of voters");
     }
@@ -322,12 +325,12 @@ class StartConsequences {
   }
 
   @Reproduces("KK2111")
-  void anyTextIsAnIdAnEmptyOneToo(String release) throws Exception {
+  void anyClusterIdIsAcceptedEvenEmpty(String release) throws Exception {
     try (BareNodes nodes = BareNodes.of(release)) {
-      BareNode node = nodes.node(0, sound(nodes));
+      BareNode node = nodes.node(0, validConfig(nodes));
       for (String id : List.of("", "my-cluster")) {
         assertEquals(0, node.tryFormat(id).exit());
-        node.serve();
+        node.startAndAwaitClientPort();
         assertEquals(id, nodes.client(0).clusterId());
         node.kill().loseDisk();
       }
@@ -335,41 +338,43 @@ class StartConsequences {
   }
 
   @Reproduces("KK2112")
-  void diskKeepsItsId(String release) throws Exception {
+  void formattedDiskRejectsDifferentClusterId(String release) throws Exception {
     try (BareNodes nodes = BareNodes.of(release)) {
-      BareNode node = nodes.node(0, sound(nodes)).format();
+      BareNode node = nodes.node(0, validConfig(nodes)).format();
       assertEquals(0, node.tryFormat(BareNodes.CLUSTER_ID, "--ignore-formatted").exit());
-      BareNode.Ended other = node.tryFormat("MkU3OEVBNTcwNTJENDM2Qg", "--ignore-formatted");
-      assertTrue(other.refusedWith("MkU3OEVBNTcwNTJENDM2Qg"), other::toString);
+      BareNode.ProcessResult other = node.tryFormat("MkU3OEVBNTcwNTJENDM2Qg", "--ignore-formatted");
+      assertTrue(other.failedWith("MkU3OEVBNTcwNTJENDM2Qg"), other::toString);
     }
   }
 
   @Reproduces("KK2113")
-  void formatMustFitTheQuorum(String release) throws Exception {
+  void formatFlagsMustMatchQuorumType(String release) throws Exception {
     try (BareNodes nodes = BareNodes.of(release)) {
-      BareOptions dynamic = sound(nodes)
+      BareOptions dynamic = validConfig(nodes)
           .without("controller.quorum.voters")
           .with("controller.quorum.bootstrap.servers", "kafka-0:9093");
-      BareNode.Ended noWord = nodes.node(0, dynamic).tryFormat(BareNodes.CLUSTER_ID);
-      assertTrue(noWord.refusedWith("--no-initial-controllers"), noWord::toString);
-      BareOptions both = sound(nodes).with("controller.quorum.bootstrap.servers", "kafka-0:9093");
+      BareNode.ProcessResult noWord = nodes.node(0, dynamic).tryFormat(BareNodes.CLUSTER_ID);
+      assertTrue(noWord.failedWith("--no-initial-controllers"), noWord::toString);
+      BareOptions both =
+          validConfig(nodes).with("controller.quorum.bootstrap.servers", "kafka-0:9093");
       BareNode node = nodes.node(0, both);
-      BareNode.Ended word = node.tryFormat(BareNodes.CLUSTER_ID, "--standalone");
-      assertTrue(word.refusedWith("controller.quorum.voters"), word::toString);
+      BareNode.ProcessResult word = node.tryFormat(BareNodes.CLUSTER_ID, "--standalone");
+      assertTrue(word.failedWith("controller.quorum.voters"), word::toString);
       assertFalse(Files.exists(node.disk().resolve("meta.properties")));
-      BareNode.Ended nobody = node.tryFormat(BareNodes.CLUSTER_ID, "--no-initial-controllers");
+      BareNode.ProcessResult nobody =
+          node.tryFormat(BareNodes.CLUSTER_ID, "--no-initial-controllers");
       assertEquals(0, nobody.exit(), nobody::toString);
     }
   }
 
   @Reproduces("KK2120")
-  void secondProcessOnADiskEndsOrEndsTheFirst(String release) throws Exception {
+  void twoProcessesCannotShareDisk(String release) throws Exception {
     try (BareNodes nodes = BareNodes.of(release)) {
-      BareNode first = nodes.node(0, sound(nodes)).format().serve();
-      BareOptions twin = sound(nodes)
+      BareNode first = nodes.node(0, validConfig(nodes)).format().startAndAwaitClientPort();
+      BareOptions twin = validConfig(nodes)
           .with(
               "listeners", nodes.listener("PLAINTEXT", 1) + "," + nodes.listener("CONTROLLER", 1));
-      BareNode.Ended ended = nodes.node(1, twin).start().awaitEnd();
+      BareNode.ProcessResult ended = nodes.node(1, twin).start().awaitExit();
       // The broker locks the directory only after the controller has written to its log. Which
       // process fails as a result varies between runs.
       assertTrue(ended.exit() != 0, ended::toString);
@@ -377,23 +382,24 @@ class StartConsequences {
       assertTrue(
           said.contains("Failed to acquire lock")
               || said.contains("CorruptRecordException")
-              || !first.runs(),
+              || !first.isRunning(),
           said);
     }
   }
 
   @Reproduces("KK8014")
-  void zooKeepersAuthorizerIsGone(String release) throws Exception {
+  void zooKeeperAuthorizerFailsAtStartup(String release) throws Exception {
     try (BareNodes nodes = BareNodes.of(release)) {
       BareNode node = nodes
           .node(
               0,
-              sound(nodes).with("authorizer.class.name", "kafka.security.authorizer.AclAuthorizer"))
+              validConfig(nodes)
+                  .with("authorizer.class.name", "kafka.security.authorizer.AclAuthorizer"))
           .format();
-      BareNode.Ended ended = node.start().awaitEnd();
+      BareNode.ProcessResult ended = node.start().awaitExit();
       assertTrue(
-          ended.refusedWith(
-              nodes.since("4.0")
+          ended.failedWith(
+              nodes.isAtLeast("4.0")
                   ? "java.lang.ClassNotFoundException: kafka.security.authorizer.AclAuthorizer"
                   : "because \"connectString\" is null"),
           ended::toString);

@@ -96,7 +96,7 @@ class StatusTest {
   }
 
   @Test
-  void asksKafkaByOneProgram() throws Exception {
+  void queriesKafkaWithSingleJvm() throws Exception {
     try (EmittedCluster cluster = EmittedCluster.of(LabBundles.RELEASE, CLUSTER)) {
       cluster.boot();
       cluster.provision();
@@ -123,7 +123,7 @@ class StatusTest {
 
   /** When kubectl exits, the program in the pod loses its stdin and must exit too. */
   @Test
-  void noProgramStaysInThePod() throws Exception {
+  void inspectorExitsWhenStdinCloses() throws Exception {
     try (BareMachine machine = BareMachine.of(LabBundles.RELEASE, List.of("kafka-0"))) {
       Path jar = directory.resolve("program.jar");
       Files.copy(Kubectl.class.getResourceAsStream("/io/github/kafkak3s/inspect/inspect.jar"), jar);

@@ -32,8 +32,9 @@ class StoppedClusterTest {
   Path run;
 
   @Test
-  void hasItsRecordsWhenItIsStartedAgain() throws Exception {
-    ManifestModel bundle = LocalBundles.observed(GoldenBundles.deploy("stopped").resolve("dev"));
+  void keepsRecordsAcrossFullStop() throws Exception {
+    ManifestModel bundle =
+        LocalBundles.loadModel(GoldenBundles.deploy("stopped").resolve("dev"));
     assertTrue(bundle.workloads().stream().map(Workload::object).allMatch(Workload::isStopped));
     LocalSettings settings =
         new LocalSettings(run, Addressing.OWN_ADDRESSES, Optional.empty(), false);
@@ -43,7 +44,7 @@ class StoppedClusterTest {
         LocalBundles.jarsWithTests(LabBundles.RELEASE),
         settings)) {
       assertEquals(3, cluster.pods().size(), "a stopped cluster is tried as it will run");
-      LocalBundles.serve(cluster);
+      LocalBundles.startAndAwaitReady(cluster);
       try (LabClient client = client(cluster)) {
         client.createTopic("orders", 12, 3);
         assertEquals(RECORDS, client.produce("orders", RECORDS));
@@ -60,7 +61,7 @@ class StoppedClusterTest {
         // The last pods may wait for a stopped controller until the kubelet kills them.
         pod.kill();
       }
-      LocalBundles.serve(cluster);
+      LocalBundles.startAndAwaitReady(cluster);
       try (LabClient client = client(cluster)) {
         assertEquals(RECORDS, client.consume("orders", "others", RECORDS));
         assertEquals(RECORDS, client.produce("orders", RECORDS));

@@ -20,17 +20,18 @@ class TakenOverConsequences {
 
   /** From version 32 of Bitnami's chart, the controllers' addresses are stored on the disks. */
   @Reproduces("KK0016")
-  void bitnami(String release) throws Exception {
+  void reusesBitnamiVolumes(String release) throws Exception {
     boolean isDynamic = Reproduces.Releases.compare(release, "4.0") >= 0;
-    takeOver(release, isDynamic, "data");
+    assertReusesVolumes(release, isDynamic, "data");
   }
 
   @Reproduces("KK0016")
-  void strimzi(String release) throws Exception {
-    takeOver(release, false, "kafka-log<id>");
+  void reusesStrimziVolumes(String release) throws Exception {
+    assertReusesVolumes(release, false, "kafka-log<id>");
   }
 
-  private static void takeOver(String release, boolean isDynamic, String logDir) throws Exception {
+  private static void assertReusesVolumes(String release, boolean isDynamic, String logDir)
+      throws Exception {
     try (BareNodes nodes = BareNodes.of(release)) {
       List<BareNode> old = fill(nodes, isDynamic, logDir);
       // Voters use the addresses stored on their disks until they register new addresses.
@@ -41,7 +42,7 @@ class TakenOverConsequences {
         }
         cluster.boot();
         LabClient client = cluster.as(cluster.plainClient(9092));
-        client.patience(150);
+        client.setTimeoutSeconds(150);
         client.awaitQuorum(3, 3);
         assertEquals(BareNodes.CLUSTER_ID, client.clusterId());
         assertEquals(new LabClient.Topic(3, 3), client.describeTopic("orders"));
@@ -63,7 +64,7 @@ class TakenOverConsequences {
       for (BareNode node : old) {
         node.start();
       }
-      LabClient client = patient(nodes);
+      LabClient client = clientWithLongTimeout(nodes);
       client.awaitQuorum(3, 3);
       assertEquals(10, client.produce("orders", 10));
       assertEquals(10, client.consume("orders", "billing", 10));
@@ -74,7 +75,7 @@ class TakenOverConsequences {
    * With empty metadata logs but existing broker data, a new cluster forms and deletes that data.
    */
   @Reproduces("KK0016")
-  void aNewClusterDeletesOldRecords(String release) throws Exception {
+  void newClusterDeletesOldRecords(String release) throws Exception {
     try (BareNodes nodes = BareNodes.of(release)) {
       List<BareNode> old = fill(nodes, false, "data");
       for (int id = 0; id < 3; id++) {
@@ -132,7 +133,7 @@ class TakenOverConsequences {
       }
       node.start();
     }
-    LabClient client = patient(nodes);
+    LabClient client = clientWithLongTimeout(nodes);
     client.awaitQuorum(3, 3);
     client.createTopic("orders", 3, 3);
     assertEquals(100, client.produce("orders", 100));
@@ -161,9 +162,9 @@ class TakenOverConsequences {
   /**
    * Returns a client with a long timeout, since controllers are slow to reconnect at new addresses.
    */
-  private static LabClient patient(BareNodes nodes) throws Exception {
+  private static LabClient clientWithLongTimeout(BareNodes nodes) throws Exception {
     LabClient client = nodes.client(0, 1, 2);
-    client.patience(150);
+    client.setTimeoutSeconds(150);
     return client;
   }
 

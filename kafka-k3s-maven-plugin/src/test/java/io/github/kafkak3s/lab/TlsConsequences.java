@@ -64,7 +64,7 @@ class TlsConsequences {
   }
 
   @Reproduces("KK9515")
-  void tlsComesAndGoesInSteps(String release) throws Exception {
+  void enablesAndDisablesTlsInStagesWithoutLoss(String release) throws Exception {
     String plaintext = PLAIN.formatted(release);
     try (EmittedCluster cluster = EmittedCluster.of(release, plaintext)) {
       cluster.boot();
@@ -84,15 +84,15 @@ class TlsConsequences {
   }
 
   @Reproduces("KK9515")
-  void tlsInOneStepLosesTheOtherNodes(String release) throws Exception {
+  void enablingTlsInOneStepIsolatesUpdatedNode(String release) throws Exception {
     String plaintext = PLAIN.formatted(release);
     try (EmittedCluster cluster = EmittedCluster.of(release, plaintext)) {
       cluster.boot();
       LiveTraffic plain = cluster.write("plain", cluster.plainClient(9092));
       cluster.change(TLS.formatted(release));
-      assertLosesOthers(cluster);
+      assertUpdatedNodeIsIsolated(cluster);
       cluster.change(plaintext + "  listeners: {QUORUM: {port: 9093, for: controllers}}\n");
-      assertLosesOthers(cluster);
+      assertUpdatedNodeIsIsolated(cluster);
       assertNothingLost(plain);
     }
   }
@@ -101,15 +101,17 @@ class TlsConsequences {
    * Asserts that the first updated pod cannot reach the other nodes and exits, causing a crash
    * loop.
    */
-  private static void assertLosesOthers(EmittedCluster cluster) throws Exception {
+  private static void assertUpdatedNodeIsIsolated(EmittedCluster cluster) throws Exception {
     BareNode last = cluster.node("kafka-2");
-    last.stop().configure(BareNodes.impatient(last.options())).start();
-    BareNode.Ended ended = last.awaitEnd();
+    last.stop()
+        .configure(BareNodes.withShortRegistrationTimeout(last.options()))
+        .start();
+    BareNode.ProcessResult ended = last.awaitExit();
     assertTrue(ended.exit() != 0, ended::toString);
   }
 
   @Reproduces("KK9512")
-  void loginsComeByAListenerOfTheirOwn(String release) throws Exception {
+  void addsAuthenticationThroughSeparateListener(String release) throws Exception {
     String tls = TLS.formatted(release);
     String login = "    LOGIN: {port: 9097, for: clients}\n";
     String both = "    CLIENT_TLS: {port: 9095, for: clients, authentication: none}\n" + login;
@@ -128,7 +130,7 @@ class TlsConsequences {
   }
 
   @Reproduces({})
-  void aNewAuthorityTakesThreeRestarts(String release) throws Exception {
+  void caRotationNeedsThreeRollingRestarts(String release) throws Exception {
     String tls = TLS.formatted(release);
     try (EmittedCluster cluster = EmittedCluster.of(release, tls)) {
       cluster.boot();
@@ -136,7 +138,7 @@ class TlsConsequences {
       Authority next = old.another();
       LiveTraffic traffic = cluster.write("orders", cluster.trusting(9095, old, next));
       cluster.certify(next, next);
-      assertLosesOthers(cluster);
+      assertUpdatedNodeIsIsolated(cluster);
       for (Authority signer : List.of(old, next)) {
         cluster.certify(signer, old, next);
         roll(cluster, "both authorities are trusted", traffic);
@@ -154,16 +156,16 @@ class TlsConsequences {
   }
 
   @Reproduces({})
-  void usersOfAGoldenBundleMayDoWhatItDeclares(String release) throws Exception {
+  void goldenBundleGrantsDeclaredAccess(String release) throws Exception {
     try (EmittedCluster cluster = EmittedCluster.of(release, golden("secured", release))) {
       cluster.boot();
       cluster.provision();
-      SecuredClusterTest.assertGuarded(cluster);
+      SecuredClusterTest.assertAccessControl(cluster);
     }
   }
 
   @Reproduces({})
-  void usersAreKnownByCertificatesOfCertManager(String release) throws Exception {
+  void authenticatesUsersByCertManagerCertificates(String release) throws Exception {
     try (EmittedCluster cluster = EmittedCluster.of(release, golden("cert-manager", release))) {
       cluster.boot();
       cluster.provision();

@@ -32,7 +32,7 @@ class TokenConsequences {
       """;
 
   @Reproduces(value = {})
-  void tokensBesidePasswords(String release) throws Exception {
+  void acceptsValidTokensAlongsidePasswords(String release) throws Exception {
     try (TokenIssuer issuer = new TokenIssuer();
         EmittedCluster cluster = EmittedCluster.of(
             release,
@@ -58,8 +58,8 @@ class TokenConsequences {
 
       BareNode node = cluster.node("orders-0").stop().configureJvm("-Dnothing=1");
       if (!release.startsWith("3.")) {
-        BareNode.Ended ended = node.start().awaitEnd();
-        assertTrue(ended.refusedWith("oauthbearer.allowed.urls"), ended::toString);
+        BareNode.ProcessResult ended = node.start().awaitExit();
+        assertTrue(ended.failedWith("oauthbearer.allowed.urls"), ended::toString);
       }
     }
   }
@@ -68,7 +68,7 @@ class TokenConsequences {
    * A broker fetches the provider's keys at startup, so an outage also affects password clients.
    */
   @Reproduces(value = {})
-  void noBrokerStartsWithoutTheProvider(String release) throws Exception {
+  void brokerFailsToStartWhenProviderIsDown(String release) throws Exception {
     TokenIssuer issuer = new TokenIssuer();
     try (EmittedCluster cluster = EmittedCluster.of(
         release,
@@ -76,10 +76,10 @@ class TokenConsequences {
       cluster.boot();
       BareNode node = cluster.node("orders-0").stop();
       issuer.close();
-      BareNode.Ended ended = node.start().awaitEnd();
+      BareNode.ProcessResult ended = node.start().awaitExit();
       assertTrue(
-          ended.refusedWith("DefaultJwtValidator defined in the")
-              || ended.refusedWith("initializing the VerificationKeyResolver"),
+          ended.failedWith("DefaultJwtValidator defined in the")
+              || ended.failedWith("initializing the VerificationKeyResolver"),
           ended::output);
     }
   }

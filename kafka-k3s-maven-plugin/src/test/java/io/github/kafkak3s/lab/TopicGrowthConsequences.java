@@ -41,7 +41,7 @@ class TopicGrowthConsequences {
   }
 
   @Reproduces({})
-  void aTopicThatDoesNotFitWaitsForALargerDisk(String release) throws Exception {
+  void reassignmentWaitsUntilDiskIsLargeEnough(String release) throws Exception {
     try (EmittedCluster cluster = EmittedCluster.of(release, yaml(release, 1))) {
       // At least one of these disks must receive a new replica, wherever the first replica is.
       List<Path> disks = List.of(cluster.volume("kafka-1"), cluster.volume("kafka-2"));

@@ -34,7 +34,7 @@ final class UpdatedCluster implements AutoCloseable {
   private UpdatedCluster(LocalCluster cluster, Path directory) throws Exception {
     this.cluster = cluster;
     this.directory = directory;
-    LocalBundles.serve(cluster);
+    LocalBundles.startAndAwaitReady(cluster);
     Path log = directory.resolve("client.log");
     client = new LabClient(
         cluster.startChild(LabClientMain.class.getName(), "96m", List.of("", ""), log), log);
@@ -91,7 +91,7 @@ final class UpdatedCluster implements AutoCloseable {
   }
 
   /** Throttles replication to out-of-sync replicas of the given topics, in bytes per second. */
-  void limit(int rate, String... topics) throws Exception {
+  void throttle(int rate, String... topics) throws Exception {
     for (String topic : topics) {
       client.alterTopic(topic, "leader.replication.throttled.replicas", "*");
     }
@@ -99,11 +99,11 @@ final class UpdatedCluster implements AutoCloseable {
   }
 
   /** Changes the throttle rate after a delay. */
-  CompletableFuture<Void> limitAfter(int seconds, int rate) {
+  CompletableFuture<Void> throttleAfter(int seconds, int rate) {
     return CompletableFuture.runAsync(
         () -> {
           try {
-            limit(rate);
+            throttle(rate);
           } catch (Exception e) {
             throw new CompletionException(e);
           }
@@ -148,7 +148,7 @@ final class UpdatedCluster implements AutoCloseable {
 
   /** An action to run while a pod is down. */
   interface WhileDown {
-    void see() throws Exception;
+    void run() throws Exception;
   }
 
   /**
@@ -162,7 +162,7 @@ final class UpdatedCluster implements AutoCloseable {
     for (LocalPod pod : all) {
       pod.terminate();
       LocalBundles.await(pod, State.DOWN);
-      whileDown.see();
+      whileDown.run();
       assertEquals(Optional.empty(), pod.start());
       LocalBundles.await(pod, State.READY);
       Thread.sleep(minReadyMillis);

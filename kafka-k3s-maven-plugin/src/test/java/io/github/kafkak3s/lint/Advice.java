@@ -32,9 +32,9 @@ final class Advice {
       edit("^did you mean \"([\\w.]+)\"\\?$", Advice::rename),
       edit("^rename it to ([\\w.]+)(?:[:,]|$)", Advice::rename),
       edit("^remove (?:it|one of them)(?:$|:)", Advice::remove),
-      edit("^remove (-[^ ,]+)(?:$|, and put exec)", Advice::leaveOutWord),
-      edit("^remove \"(.+)\";", Advice::leaveOut),
-      edit("^remove the flag", Advice::leaveOutFlag),
+      edit("^remove (-[^ ,]+)(?:$|, and put exec)", Advice::removeArgument),
+      edit("^remove \"(.+)\";", Advice::removeCommand),
+      edit("^remove the flag", Advice::removeVoterFlag),
       edit("^add --ignore-formatted$", Advice::ignoreFormatted),
       edit("^set ([\\w.]+=\\d+(?: and [\\w.]+=\\d+)*)$", Advice::set));
 
@@ -43,7 +43,7 @@ final class Advice {
   /**
    * Returns the files with the help applied, or empty if the help is not a supported single edit.
    */
-  static Optional<Map<String, String>> taken(Map<String, String> texts, Finding finding) {
+  static Optional<Map<String, String>> apply(Map<String, String> texts, Finding finding) {
     for (Map.Entry<Pattern, Edit> each : EDITS.entrySet()) {
       Matcher help = each.getKey().matcher(finding.help());
       String text = texts.get(finding.place().file());
@@ -151,7 +151,7 @@ final class Advice {
     return true;
   }
 
-  private static boolean leaveOut(List<String> lines, int at, MatchResult help) {
+  private static boolean removeCommand(List<String> lines, int at, MatchResult help) {
     String line = lines.get(at);
     String without =
         line.replace(help.group(1), "true").replace("[rm, -rf, /disk/log]", "[\"true\"]");
@@ -159,7 +159,7 @@ final class Advice {
     return !without.equals(line);
   }
 
-  private static boolean leaveOutWord(List<String> lines, int at, MatchResult help) {
+  private static boolean removeArgument(List<String> lines, int at, MatchResult help) {
     String line = lines.get(at);
     String rest = line.replace(" " + help.group(1), "");
     boolean isInScript = help.group().endsWith("exec") && rest.strip().startsWith("/");
@@ -167,7 +167,7 @@ final class Advice {
     return !lines.get(at).equals(line);
   }
 
-  private static boolean leaveOutFlag(List<String> lines, int at, MatchResult help) {
+  private static boolean removeVoterFlag(List<String> lines, int at, MatchResult help) {
     String line = lines.get(at);
     String without = line.replaceFirst(" (--standalone|--initial-controllers[ =]\\S+)", "");
     lines.set(at, without);

@@ -33,16 +33,16 @@ class AdviceTest {
   /**
    * Objects with this finding cannot be checked further, so fixing it may reveal other findings.
    */
-  private static final String UNREAD = "KK1010";
+  private static final String REMOVED_API_RULE = "KK1010";
 
   /** Expected after a fix adds min.insync.replicas, which a running cluster reads only once. */
-  private static final String FROZEN = "KK3507";
+  private static final String FROZEN_MIN_ISR_RULE = "KK3507";
 
   /**
    * Rules whose help must be applied in at least one case. Guards against a reworded help silently
    * losing its test.
    */
-  private static final List<String> TAKEN = List.of("""
+  private static final List<String> RULES_WITH_TESTED_HELP = List.of("""
       KK1003 KK1007 KK1009 KK1010 KK2113 KK2118 KK3003 KK3006 KK3008 KK3010 KK3011 KK3012 KK3013 \
       KK3020 KK3111 KK3502 KK3503 KK3504 KK3505 KK4001 KK4008 KK4010 KK4011 KK4017 KK5001 KK5002 \
       KK5004 KK5008 KK5013 KK5016 KK5019 KK5020 KK6004 KK6005 KK6007 KK6008 KK6014 KK6017 KK7001 \
@@ -50,23 +50,23 @@ class AdviceTest {
       KK8009 KK8010 KK8011 KK8014 KK9010 \
       """.split(" "));
 
-  private record Taken(Finding finding, RuleCase before, RuleCase after) {}
+  private record AppliedHelp(Finding finding, RuleCase before, RuleCase after) {}
 
   @TestFactory
-  Stream<DynamicTest> advice() throws IOException {
+  Stream<DynamicTest> applyingHelpResolvesFinding() throws IOException {
     return all(ONLY.isEmpty() ? List.of() : List.of(ONLY)).entrySet().stream()
         .map(each -> dynamicTest(each.getKey(), () -> check(each.getValue())));
   }
 
   @Test
-  void isTakenOfTheseRules() throws IOException {
-    Set<String> taken = new TreeSet<>(TAKEN);
-    all(TAKEN).keySet().forEach(name -> taken.remove(name.substring(0, 6)));
+  void appliesHelpOfEveryListedRule() throws IOException {
+    Set<String> taken = new TreeSet<>(RULES_WITH_TESTED_HELP);
+    all(RULES_WITH_TESTED_HELP).keySet().forEach(name -> taken.remove(name.substring(0, 6)));
     assertEquals(Set.of(), taken);
   }
 
-  private static Map<String, Taken> all(List<String> ids) throws IOException {
-    Map<String, Taken> all = new TreeMap<>();
+  private static Map<String, AppliedHelp> all(List<String> ids) throws IOException {
+    Map<String, AppliedHelp> all = new TreeMap<>();
     for (String id : RuleCases.ids()) {
       if (ids.isEmpty() || ids.contains(id)) {
         RuleCases.of(id).forEach((name, ruleCase) -> add(id, name, ruleCase, all));
@@ -78,14 +78,14 @@ class AdviceTest {
         if (!bases.containsKey(mutation.base())) {
           bases.put(mutation.base(), MutationBase.read(mutation.base()));
         }
-        RuleCase spoilt = mutation.spoilt(mutation.placed(bases.get(mutation.base())));
+        RuleCase spoilt = mutation.applyTo(mutation.withContext(bases.get(mutation.base())));
         add(mutation.rule(), mutation.name(), spoilt, all);
       }
     }
     return all;
   }
 
-  private static void add(String id, String name, RuleCase ruleCase, Map<String, Taken> all) {
+  private static void add(String id, String name, RuleCase ruleCase, Map<String, AppliedHelp> all) {
     if (name.startsWith("good-")) {
       return;
     }
@@ -93,23 +93,23 @@ class AdviceTest {
       // Skip findings that have a cause: the console lists the cause first, so users fix that
       // first.
       if (finding.rule().id().equals(id) && finding.cause().isEmpty()) {
-        taken(ruleCase.texts(), finding)
+        applyHelp(ruleCase.texts(), finding)
             .ifPresent(edited -> all.put(
                 "%s %s:%s".formatted(id, name, finding.place().line()),
-                new Taken(
+                new AppliedHelp(
                     finding, ruleCase, new RuleCase(edited, ruleCase.intent(), new TreeSet<>()))));
       }
     }
   }
 
-  private static Optional<SortedMap<String, String>> taken(
+  private static Optional<SortedMap<String, String>> applyHelp(
       Map<String, String> texts, Finding finding) {
-    return Advice.taken(texts, finding)
-        .or(() -> FieldAdvice.taken(texts, finding))
+    return Advice.apply(texts, finding)
+        .or(() -> FieldAdvice.apply(texts, finding))
         .map(TreeMap::new);
   }
 
-  private static void check(Taken taken) {
+  private static void check(AppliedHelp taken) {
     List<Finding> before = taken.before().findings();
     List<Finding> after = taken.after().findings();
     List<String> left = messages(after, taken.finding());
@@ -119,9 +119,10 @@ class AdviceTest {
         () -> taken.finding().help() + " does not fix the finding:\n"
             + taken.after().texts().values());
     List<Finding> come = new ArrayList<>(after);
-    boolean isUnread = taken.finding().rule().id().equals(UNREAD);
-    come.removeIf(finding ->
-        isUnread || finding.severity() == Severity.INFO || finding.rule().id().equals(FROZEN));
+    boolean isUnread = taken.finding().rule().id().equals(REMOVED_API_RULE);
+    come.removeIf(finding -> isUnread
+        || finding.severity() == Severity.INFO
+        || finding.rule().id().equals(FROZEN_MIN_ISR_RULE));
     before.forEach(finding -> come.stream()
         .filter(other -> other.rule().equals(finding.rule()))
         .findFirst()
@@ -130,8 +131,8 @@ class AdviceTest {
     if (isUnread) {
       return;
     }
-    Set<String> open = OpenDoors.of(taken.after());
-    open.removeAll(OpenDoors.of(taken.before()));
+    Set<String> open = SecurityExposures.of(taken.after());
+    open.removeAll(SecurityExposures.of(taken.before()));
     assertEquals(Set.of(), open, () -> taken.finding().help() + " adds a security exposure");
   }
 

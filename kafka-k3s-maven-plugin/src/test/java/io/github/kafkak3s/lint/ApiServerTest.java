@@ -23,26 +23,26 @@ class ApiServerTest {
   private final List<ListedRule> rules = Bundles.rules("KK1003", "KK1004", "KK1013");
 
   @Test
-  void whatItAcceptsIsAccepted() {
-    assertEquals(List.of(), faults(MANIFESTS));
+  void acceptsManifestsThatApiServerAccepts() {
+    assertEquals(List.of(), findings(MANIFESTS));
   }
 
   @Test
-  void whatItRejectsIsAnError() {
+  void reportsEveryEditThatApiServerRejects() {
     List<String> missed = new ArrayList<>();
     String object = "";
     for (String line :
         Resources.text(ApiServerTest.class, "/lint/api-server/rejected.txt").split("\n")) {
       if (!line.startsWith(" ")) {
         object = line;
-      } else if (faults(edited(object, line.strip())).isEmpty()) {
+      } else if (findings(edited(object, line.strip())).isEmpty()) {
         missed.add(object + line);
       }
     }
     assertEquals(List.of(), missed);
   }
 
-  private List<String> faults(String text) {
+  private List<String> findings(String text) {
     return Bundles.check(rules, Bundles.of(Map.of("a.yaml", text), LintContext.NONE)).stream()
         .map(each -> each.finding().toString())
         .toList();

@@ -33,7 +33,7 @@ import org.junit.jupiter.api.io.TempDir;
  */
 class AppliedObjectsTest {
   @TestFactory
-  Stream<DynamicTest> trees(@TempDir Path root) throws IOException {
+  Stream<DynamicTest> reportsFindingsOnAppliedObjects(@TempDir Path root) throws IOException {
     String[] cases = Files.readString(CaseFiles.group("lint/applied.txt")).split("(?m)^== ", -1);
     return IntStream.range(1, cases.length).mapToObj(i -> {
       String[] parts = cases[i].split("\n", 2);

@@ -92,7 +92,7 @@ class BuiltValuesTest {
     LintRun run = new LintRun(asked, LocalDate.of(2027, 1, 31), baseline, false);
     for (ManifestSet set : Manifests.read(directory, "", new Findings())) {
       ManifestModel bundle = ManifestModel.of(set, LintContext.NONE, new OptionCatalogues());
-      Bundles.judge(run, new LintInput(bundle, List.of()), LintSettings.DEFAULT);
+      Bundles.lint(run, new LintInput(bundle, List.of()), LintSettings.DEFAULT);
     }
     return run.finish(LintSettings.DEFAULT);
   }
@@ -108,7 +108,7 @@ class BuiltValuesTest {
   }
 
   @Test
-  void whatAPatchSetsIsWhereThePatchIs() throws IOException {
+  void pointsAtPatchThatSetsValue() throws IOException {
     assertEquals(List.of(LIVE + ":8:7 KK7004"), shortGrace("""
         patches:
         - patch: |-
@@ -136,7 +136,7 @@ class BuiltValuesTest {
   }
 
   @Test
-  void aComponentIsAPatchToo() throws IOException {
+  void pointsAtPatchInComponent() throws IOException {
     Map<String, String> texts = Map.of(
         LIVE,
         "resources: [../../base]\ncomponents: [../../quick]\n",
@@ -168,7 +168,7 @@ class BuiltValuesTest {
   }
 
   @Test
-  void aVariableOfAListIsWhereThePatchHasIt() throws IOException {
+  void pointsAtPatchedEnvironmentVariable() throws IOException {
     String env = """
           replicas: 3
           template:
@@ -187,7 +187,7 @@ class BuiltValuesTest {
   }
 
   @Test
-  void imagesAndReplicasAreWhereTheKustomizationHasThem() throws IOException {
+  void pointsAtImagesAndReplicasInKustomization() throws IOException {
     String text = """
         resources: [../../base]
         images:
@@ -202,7 +202,7 @@ class BuiltValuesTest {
   }
 
   @Test
-  void whatTheFilesDoNotSayIsTheBuilds() throws IOException {
+  void namesOverlayWhenOnlyBuiltOutputHasProblem() throws IOException {
     List<Finding> found = lint(patched("more.yaml", "  replicas: 2\n"), "KK2101", "KK7003");
     assertEquals(
         List.of("base/kafka.yaml:13:7 KK7003", "base/kafka.yaml:17:11 KK2101"), shown(found));
@@ -214,7 +214,7 @@ class BuiltValuesTest {
   }
 
   @Test
-  void yesAndOffAreStrings() throws IOException {
+  void treatsYesAndOffAsStrings() throws IOException {
     String base = BASE.replace("value: -Xmx512m", "value: off")
         .replace("terminationGracePeriodSeconds: 120", "hostNetwork: yes");
     Map<String, String> texts = Map.of("base/kafka.yaml", base, LIVE, "resources: [../../base]\n");
@@ -222,7 +222,7 @@ class BuiltValuesTest {
   }
 
   @Test
-  void namesAloneBuildNothing() throws IOException {
+  void omitsOverlayFromMessageWhenItOnlyRenames() throws IOException {
     Map<String, String> texts = Map.of(
         "overlays/dev/kustomization.yaml",
         "resources: [../../base]\nnamespace: kafka\nnamePrefix: dev-\n",
@@ -234,7 +234,7 @@ class BuiltValuesTest {
   }
 
   @Test
-  void onePatchOfSeveralObjectsIsAFindingOfEach() throws IOException {
+  void reportsEachObjectThatOnePatchChanges() throws IOException {
     String second = BASE.replace("name: kafka\nspec", "name: other\nspec");
     Map<String, String> texts = Map.of("base/kafka.yaml", BASE + "---\n" + second, LIVE, """
         resources: [../../base]
@@ -251,7 +251,7 @@ class BuiltValuesTest {
   }
 
   @Test
-  void keepsBaselinesAndCommentsOfTheBase() throws IOException {
+  void honoursBaselineAndIgnoreCommentsFromBase() throws IOException {
     Map<String, String> texts = new TreeMap<>(patched("more.yaml", "  replicas: 2\n"));
     LintReport report =
         lint(texts, Baseline.parse("baseline.txt", BASELINE, "./"), "KK2105", "KK7005");

@@ -46,15 +46,15 @@ public final class Bundles {
   }
 
   /** Lints a hand-written bundle and adds the results to the run. */
-  public static void judge(LintRun run, LintInput subject, LintSettings settings) {
-    judge(run, subject, settings, Origin.ITSELF);
+  public static void lint(LintRun run, LintInput subject, LintSettings settings) {
+    lint(run, subject, settings, Origin.ITSELF);
   }
 
   /**
    * Lints a bundle and adds the results to the run. The origin maps findings back to their source
    * files.
    */
-  public static void judge(LintRun run, LintInput subject, LintSettings settings, Origin origin) {
+  public static void lint(LintRun run, LintInput subject, LintSettings settings, Origin origin) {
     BundleFindings found = run.check(subject, origin);
     run.add(found, settings);
     run.prove(found);

@@ -38,11 +38,12 @@ class ConsequenceTest {
    * @param from the text to replace
    * @param to the replacement text
    */
-  private record Mend(String cause, List<String> effects, String file, String from, String to) {}
+  private record CauseFix(
+      String cause, List<String> effects, String file, String from, String to) {}
 
-  private static final List<Mend> MENDS = List.of(
-      new Mend("KK1001", List.of("KK1002"), "kafka-secrets.yaml", "\ndata:", "\nstringData:"),
-      new Mend("KK2101", List.of("KK2102", "KK3006"), SET, ENV, """
+  private static final List<CauseFix> FIXES = List.of(
+      new CauseFix("KK1001", List.of("KK1002"), "kafka-secrets.yaml", "\ndata:", "\nstringData:"),
+      new CauseFix("KK2101", List.of("KK2102", "KK3006"), SET, ENV, """
                   command:
                   - sh
                   - -c
@@ -50,25 +51,25 @@ class ConsequenceTest {
                     export KAFKA_BROKER_ID=$((${HOSTNAME##*-} + 1))
                     exec /etc/confluent/docker/run
           """ + ENV),
-      new Mend(
+      new CauseFix(
           "KK4001",
           List.of("KK3002"),
           SET,
           ENV,
           ENV + "        - {name: KAFKA_PROCESS_ROLES, value: 'broker,controller'}\n"),
-      new Mend(
+      new CauseFix(
           "KK4002",
           List.of("KK3004"),
           SET,
           ENV,
           ENV + "        - {name: CLUSTER_ID, value: q3mBf0RzTkSVh7nXw2LdYA}\n"),
-      new Mend(
+      new CauseFix(
           "KK4004",
           List.of("KK4005"),
           SET,
           ENV,
           "        command: [kafka-server-start, /etc/kafka/server.properties]\n" + ENV),
-      new Mend(
+      new CauseFix(
           "KK4005",
           List.of("KK4003", "KK4009"),
           SET,
@@ -76,11 +77,11 @@ class ConsequenceTest {
           "        command: [kafka-server-start, /etc/kafka/server.properties]\n" + ENV));
 
   @TestFactory
-  Stream<DynamicTest> theEffectEndsWithItsCause() {
-    return MENDS.stream().map(mend -> dynamicTest(mend.cause(), () -> check(mend)));
+  Stream<DynamicTest> fixingCauseRemovesItsEffects() {
+    return FIXES.stream().map(mend -> dynamicTest(mend.cause(), () -> check(mend)));
   }
 
-  private static void check(Mend mend) throws IOException {
+  private static void check(CauseFix mend) throws IOException {
     SortedMap<String, String> texts = new TreeMap<>(SeedCase.read().texts());
     Map<String, String> causes = errors(texts);
     mend.effects().forEach(effect -> assertEquals(mend.cause(), causes.get(effect), effect));
@@ -110,7 +111,7 @@ class ConsequenceTest {
    * reported separately.
    */
   @Test
-  void aClusterInZooKeeperModeHasOneFindingAboutIt() throws IOException {
+  void reportsZooKeeperModeWithoutFollowUpErrors() throws IOException {
     String deployment = """
         apiVersion: apps/v1
         kind: Deployment
@@ -133,9 +134,9 @@ class ConsequenceTest {
   }
 
   @Test
-  void theSummaryCountsCauses() throws IOException {
+  void summaryCountsRootCauses() throws IOException {
     LintRun run = run();
-    Bundles.judge(
+    Bundles.lint(
         run, Bundles.of(SeedCase.read().texts(), SeedCase.read().intent()), LintSettings.DEFAULT);
     LintReport report = run.finish(LintSettings.DEFAULT);
     assertEquals("20 errors (12 causes), 30 warnings, 14 infos in 5 files", report.summary());
@@ -156,14 +157,14 @@ class ConsequenceTest {
   }
 
   @Test
-  void anEffectWhoseCauseIsSuppressedIsACauseItself() throws IOException {
+  void countsEffectAsCauseWhenItsCauseIsSuppressed() throws IOException {
     SortedMap<String, String> texts = new TreeMap<>(SeedCase.read().texts());
     texts.computeIfPresent(
         "kafka-secrets.yaml",
         (file, text) -> text.replace(
             "\n  ssl.key:", "\n  # kafka-k3s:ignore KK1001 made elsewhere\n  ssl.key:"));
     LintRun run = run();
-    Bundles.judge(run, Bundles.of(texts, SeedCase.read().intent()), LintSettings.DEFAULT);
+    Bundles.lint(run, Bundles.of(texts, SeedCase.read().intent()), LintSettings.DEFAULT);
     assertEquals(
         "19 errors (12 causes), 30 warnings, 14 infos in 5 files; 1 suppressed",
         run.finish(LintSettings.DEFAULT).summary());

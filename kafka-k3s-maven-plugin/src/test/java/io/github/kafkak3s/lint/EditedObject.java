@@ -76,8 +76,8 @@ final class EditedObject {
   Map<String, Object> other(String kind, String name) {
     return documents.stream()
         .map(EditedObject::map)
-        .filter(each ->
-            kind.equals(each.get("kind")) && name.equals(below(each, "metadata").get("name")))
+        .filter(each -> kind.equals(each.get("kind"))
+            && name.equals(nestedMap(each, "metadata").get("name")))
         .findFirst()
         .orElseThrow();
   }
@@ -88,9 +88,9 @@ final class EditedObject {
    */
   Map<String, Object> copy(String kind, String name) {
     Map<String, Object> copy = map(mutable(other(kind, name)));
-    below(copy, "metadata").put("name", name + "-clients");
+    nestedMap(copy, "metadata").put("name", name + "-clients");
     documents.add(copy);
-    return below(copy, "spec");
+    return nestedMap(copy, "spec");
   }
 
   long workloads() {
@@ -146,8 +146,8 @@ final class EditedObject {
    * Returns the map that has a field, or may have it according to the Kubernetes schema. Searches
    * the ancestors of the finding's location first, nearest first, and then their descendants.
    */
-  Optional<Map<String, Object>> holder(String field) {
-    List<Step> above = above();
+  Optional<Map<String, Object>> mapWithField(String field) {
+    List<Step> above = ancestors();
     for (int i = above.size() - 1; i >= 0; i--) {
       if (has(above.get(i), field)) {
         return Optional.of(above.get(i).map());
@@ -171,7 +171,7 @@ final class EditedObject {
             .isPresent();
   }
 
-  private List<Step> above() {
+  private List<Step> ancestors() {
     Optional<ApiFields.Type> kind = ApiFields.known()
         .kind(String.valueOf(object.get("apiVersion")), String.valueOf(object.get("kind")));
     List<Step> steps = new ArrayList<>(List.of(new Step(object, kind)));
@@ -210,7 +210,7 @@ final class EditedObject {
   }
 
   /** Returns the nested map at the given keys, creating missing maps. */
-  static Map<String, Object> below(Map<String, Object> map, String... keys) {
+  static Map<String, Object> nestedMap(Map<String, Object> map, String... keys) {
     Map<String, Object> last = map;
     for (String key : keys) {
       last = map(last.computeIfAbsent(key, any -> new LinkedHashMap<String, Object>()));
@@ -223,8 +223,8 @@ final class EditedObject {
     return object.get("kind").equals("Pod")
         ? object
         : object.get("kind").equals("CronJob")
-            ? below(object, "spec", "jobTemplate", "spec", "template")
-            : below(object, "spec", "template");
+            ? nestedMap(object, "spec", "jobTemplate", "spec", "template")
+            : nestedMap(object, "spec", "template");
   }
 
   /**

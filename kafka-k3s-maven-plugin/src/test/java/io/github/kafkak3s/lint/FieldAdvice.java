@@ -1,7 +1,7 @@
 package io.github.kafkak3s.lint;
 
-import static io.github.kafkak3s.lint.EditedObject.below;
 import static io.github.kafkak3s.lint.EditedObject.map;
+import static io.github.kafkak3s.lint.EditedObject.nestedMap;
 import static io.github.kafkak3s.lint.EditedObject.value;
 
 import io.github.kafkak3s.core.diagnostics.Finding;
@@ -38,7 +38,7 @@ final class FieldAdvice {
     EDITS.put(
         "^set (\\w+): (\\w+) in the (Service) ([\\w-]+)(, and add another one)?",
         (object, help) -> {
-          below(object.other(help.group(3), help.group(4)), "spec")
+          nestedMap(object.other(help.group(3), help.group(4)), "spec")
               .put(help.group(1), value(help.group(2)));
           if (help.group(5) != null) {
             object.copy(help.group(3), help.group(4)).remove(help.group(1));
@@ -48,14 +48,14 @@ final class FieldAdvice {
     EDITS.put("^set failureThreshold: (\\d+) in the startupProbe$", (object, help) -> {
       object.containers().stream()
           .filter(each -> each.containsKey("startupProbe"))
-          .forEach(
-              each -> below(each, "startupProbe").put("failureThreshold", value(help.group(1))));
+          .forEach(each ->
+              nestedMap(each, "startupProbe").put("failureThreshold", value(help.group(1))));
       return true;
     });
     EDITS.put(
         "^replace (\\w+) by (\\w+): (\\S+)$",
         (object, help) -> object
-            .holder(help.group(1))
+            .mapWithField(help.group(1))
             .filter(each -> each.remove(help.group(1)) != null)
             .map(each -> each.put(help.group(2), value(help.group(3))) == null)
             .orElse(false));
@@ -70,7 +70,7 @@ final class FieldAdvice {
     EDITS.put(
         "^remove ([a-z]\\w+)" + END,
         (object, help) -> object
-            .holder(help.group(1))
+            .mapWithField(help.group(1))
             .filter(each -> each.remove(help.group(1)) != null)
             .isPresent());
     EDITS.put(
@@ -81,12 +81,12 @@ final class FieldAdvice {
     EDITS.put(
         "^write (\\w+): (\\S+)$",
         (object, help) -> object
-            .holder(help.group(1))
+            .mapWithField(help.group(1))
             .map(each -> each.put(help.group(1), value(help.group(2))) != help)
             .orElse(false));
     EDITS.put("^write ([\\w./]+)$", (object, help) -> object.replace(value(help.group(1))));
     EDITS.put("^add (\\S+) to spec\\.(\\w+)" + END, (object, help) -> {
-      Map<String, Object> spec = below(object.object(), "spec");
+      Map<String, Object> spec = nestedMap(object.object(), "spec");
       return list(spec, help.group(2)).add(help.group(1));
     });
     EDITS.put(
@@ -96,7 +96,7 @@ final class FieldAdvice {
     EDITS.put("^add podAntiAffinity", FieldAdvice::antiAffinity);
     EDITS.put("^add one PodDisruptionBudget with maxUnavailable: 1", FieldAdvice::budget);
     EDITS.put("^add tolerations for (\\S+) and (\\S+) with the effect (\\w+)", (object, help) -> {
-      List<Object> tolerations = list(below(object.pod(), "spec"), "tolerations");
+      List<Object> tolerations = list(nestedMap(object.pod(), "spec"), "tolerations");
       for (int i = 1; i <= 2; i++) {
         tolerations.add(value(
             "{key: %s, operator: Exists, effect: %s}".formatted(help.group(i), help.group(3))));
@@ -104,7 +104,7 @@ final class FieldAdvice {
       return true;
     });
     EDITS.put("^add the label ([\\w./-]+): (\\w+)", (object, help) -> {
-      below(object.object(), "metadata", "labels").put(help.group(1), help.group(2));
+      nestedMap(object.object(), "metadata", "labels").put(help.group(1), help.group(2));
       return true;
     });
   }
@@ -114,7 +114,7 @@ final class FieldAdvice {
   /**
    * Returns the files with the help applied, or empty if the help is not a supported single edit.
    */
-  static Optional<Map<String, String>> taken(Map<String, String> texts, Finding finding) {
+  static Optional<Map<String, String>> apply(Map<String, String> texts, Finding finding) {
     String text = texts.get(finding.place().file());
     if (text == null || !finding.place().file().matches(".*\\.ya?ml")) {
       return Optional.empty();
@@ -161,7 +161,7 @@ final class FieldAdvice {
         env.set(at, entry);
       }
       if (help.group(3) != null) {
-        below(container, "resources", "limits").put("memory", help.group(3));
+        nestedMap(container, "resources", "limits").put("memory", help.group(3));
       }
     }
     return !object.containers().isEmpty();
@@ -173,14 +173,14 @@ final class FieldAdvice {
       Optional<Map<String, Object>> holder =
           names.length > 1 || !object.object().containsKey("spec")
               ? Optional.of(object.object())
-              : object.holder(names[0]);
-      Map<String, Object> map = holder.orElseGet(() -> below(object.object(), "spec"));
+              : object.mapWithField(names[0]);
+      Map<String, Object> map = holder.orElseGet(() -> nestedMap(object.object(), "spec"));
       for (int j = 0; j < names.length - 1; j++) {
-        map = below(map, names[j]);
+        map = nestedMap(map, names[j]);
       }
       Object value = value(help.group(i + 1));
       if (value instanceof Map<?, ?> added && map.get(names[names.length - 1]) instanceof Map) {
-        below(map, names[names.length - 1]).putAll(EditedObject.map(added));
+        nestedMap(map, names[names.length - 1]).putAll(EditedObject.map(added));
       } else {
         map.put(names[names.length - 1], value);
       }
@@ -206,7 +206,7 @@ final class FieldAdvice {
     if (object.workloads() > 1) {
       return false; // The selector would have to match all workloads.
     }
-    below(object.pod(), "spec", "affinity")
+    nestedMap(object.pod(), "spec", "affinity")
         .put(
             "podAntiAffinity",
             Map.of(
@@ -215,12 +215,12 @@ final class FieldAdvice {
                     "topologyKey",
                     "kubernetes.io/hostname",
                     "labelSelector",
-                    Map.of("matchLabels", below(object.pod(), "metadata", "labels"))))));
+                    Map.of("matchLabels", nestedMap(object.pod(), "metadata", "labels"))))));
     return true;
   }
 
   private static boolean budget(EditedObject object, MatchResult help) {
-    Map<String, Object> metadata = new LinkedHashMap<>(below(object.object(), "metadata"));
+    Map<String, Object> metadata = new LinkedHashMap<>(nestedMap(object.object(), "metadata"));
     metadata.keySet().retainAll(List.of("name", "namespace"));
     object.add(Map.of(
         "apiVersion",
@@ -234,7 +234,7 @@ final class FieldAdvice {
             "maxUnavailable",
             1,
             "selector",
-            Map.of("matchLabels", below(object.pod(), "metadata", "labels")))));
+            Map.of("matchLabels", nestedMap(object.pod(), "metadata", "labels")))));
     return true;
   }
 }

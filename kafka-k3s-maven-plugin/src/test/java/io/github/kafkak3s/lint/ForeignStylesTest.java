@@ -29,17 +29,18 @@ class ForeignStylesTest {
   private static final OptionCatalogues CATALOGUES = new OptionCatalogues();
 
   @TestFactory
-  Stream<DynamicTest> styles() throws IOException {
+  Stream<DynamicTest> findingsMatchGoldenFile() throws IOException {
     return CaseFiles.cases(GROUP).stream()
         .map(directory -> dynamicTest(directory.getFileName().toString(), () -> check(directory)));
   }
 
   private static void check(Path directory) throws IOException {
-    String said = said(directory).stream().map(line -> line + "\n").collect(Collectors.joining());
+    String said =
+        findings(directory).stream().map(line -> line + "\n").collect(Collectors.joining());
     Golden.check(directory.resolveSibling(directory.getFileName() + ".txt"), said);
   }
 
-  private static List<String> said(Path directory) {
+  private static List<String> findings(Path directory) {
     Findings faults = new Findings();
     List<String> said = new ArrayList<>();
     for (ManifestSet set : Manifests.read(directory, "", faults)) {

@@ -8,7 +8,7 @@ import org.junit.jupiter.api.Test;
 
 class IgnoreCommentTest {
   @Test
-  void noMoreAreReadThanAnybodyDecides() {
+  void stopsCollectingAtMaxComments() {
     List<IgnoreComment> comments = new ArrayList<>();
     String line = "# kafka-k3s:ignore KK3501 x\n";
     IgnoreComment.collect("a.yaml", line.repeat(2 * IgnoreComment.MAX_COMMENTS), comments);

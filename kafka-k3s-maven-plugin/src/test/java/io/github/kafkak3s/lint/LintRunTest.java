@@ -51,7 +51,7 @@ class LintRunTest {
       """;
 
   /** The context of a generated bundle, in which an unpinned image is an error. */
-  private static final LintContext OURS = new LintContext(
+  private static final LintContext GENERATED = new LintContext(
       Optional.empty(),
       Optional.empty(),
       Optional.empty(),
@@ -61,7 +61,8 @@ class LintRunTest {
       List.of(),
       Optional.empty());
 
-  private static final Place DECIDED = new Place("kafka.yaml", 9, 5, "/spec/lint/rules/KK7004");
+  private static final Place OVERRIDE_LOCATION =
+      new Place("kafka.yaml", 9, 5, "/spec/lint/rules/KK7004");
 
   private static LintRun run(Baseline baseline, boolean keepsAll) {
     return new LintRun(Bundles.rules("KK7004", "KK9001"), TODAY, baseline, keepsAll);
@@ -69,7 +70,7 @@ class LintRunTest {
 
   private static LintReport lint(String text, LintSettings settings, Baseline baseline) {
     LintRun run = run(baseline, false);
-    Bundles.judge(run, Bundles.of("a", Map.of("kafka.yaml", text), OURS), settings);
+    Bundles.lint(run, Bundles.of("a", Map.of("kafka.yaml", text), GENERATED), settings);
     return run.finish(settings);
   }
 
@@ -86,7 +87,7 @@ class LintRunTest {
   }
 
   @Test
-  void findsAndCounts() {
+  void countsFindingsBySeverity() {
     LintReport report = lint(BROKER, LintSettings.DEFAULT, Baseline.none());
     assertEquals(
         List.of("a/kafka.yaml:8 KK7004 warning", "a/kafka.yaml:11 KK9001 error"), shown(report));
@@ -109,7 +110,7 @@ class LintRunTest {
   }
 
   @Test
-  void aBaseOfSeveralOverlaysIsNamedOnce(@TempDir Path directory) throws IOException {
+  void reportsSharedBaseOnceForSeveralOverlays(@TempDir Path directory) throws IOException {
     Map<String, String> texts = Map.of(
         "base/kafka.yaml", BROKER,
         "base/kustomization.yaml", "resources: [kafka.yaml]\n",
@@ -120,7 +121,7 @@ class LintRunTest {
     LintRun run = run(Baseline.none(), false);
     for (ManifestSet set : sets) {
       ManifestModel overlay = ManifestModel.of(set, LintContext.NONE, new OptionCatalogues());
-      Bundles.judge(run, new LintInput(overlay, List.of()), LintSettings.DEFAULT);
+      Bundles.lint(run, new LintInput(overlay, List.of()), LintSettings.DEFAULT);
     }
     assertEquals(
         List.of("base/kafka.yaml:8 KK7004 warning", "base/kafka.yaml:11 KK9001 warning"),
@@ -128,7 +129,7 @@ class LintRunTest {
   }
 
   @Test
-  void aBaselineKnowsObjectsAsTheirFilesHaveThem(@TempDir Path directory) throws IOException {
+  void baselineIsUnaffectedByOverlayRenames(@TempDir Path directory) throws IOException {
     Map<String, String> texts = Map.of(
         "base/kafka.yaml", BROKER.replace("  replicas", "  serviceName: kafka\n  replicas"),
         "base/service.yaml", "{apiVersion: v1, kind: Service, metadata: {name: kafka}}\n",
@@ -148,12 +149,12 @@ class LintRunTest {
         Bundles.rules("KK7004", "KK9001", "KK9008", "KK1004"), TODAY, Baseline.none(), true);
     ManifestModel bundle =
         ManifestModel.of(read(directory, all).get(0), LintContext.NONE, new OptionCatalogues());
-    Bundles.judge(run, new LintInput(bundle, List.of()), LintSettings.DEFAULT);
+    Bundles.lint(run, new LintInput(bundle, List.of()), LintSettings.DEFAULT);
     return run.baselineText("", "./");
   }
 
   @Test
-  void aCommentSuppressesOnItsLineAndOnTheNext() {
+  void ignoreCommentAppliesToSameOrNextLine() {
     String image = "apache/kafka:latest";
     List<String> rest = List.of("a/kafka.yaml:8 KK7004 warning");
     assertEquals(rest, lint(with(image, "# kafka-k3s:ignore KK9001 a test bed")));
@@ -170,7 +171,7 @@ class LintRunTest {
   }
 
   @Test
-  void severalCommentsStandAboveOneLine() {
+  void stackedIgnoreCommentsApplyToLineBelow() {
     String text = BROKER.replace(
         "        image",
         "        # kafka-k3s:ignore KK9001 a test bed\n"
@@ -183,7 +184,7 @@ class LintRunTest {
   }
 
   @Test
-  void aPartOfTheBundlesDoesNotSayWhatTheOthersNeed() {
+  void partialRunDoesNotReportUnusedSuppressions() {
     Map<String, String> comment =
         Map.of("kafka.yaml", "# kafka-k3s:ignore KK9002 for prod\nx: 1\n");
     LintRun part = run(Baseline.none(), false);
@@ -192,17 +193,17 @@ class LintRunTest {
     LintRun whole = run(Baseline.none(), false);
     whole.addComments(comment);
     assertEquals(List.of("kafka.yaml:1 KK0009 warning"), shown(whole.finish(LintSettings.DEFAULT)));
-    assertEquals(Set.of(new Place("kafka.yaml", 1, 1, "")), whole.unneeded());
+    assertEquals(Set.of(new Place("kafka.yaml", 1, 1, "")), whole.unusedSuppressionLocations());
   }
 
   @Test
-  void aCopyBringsItsCommentsAlong() {
+  void appliesIgnoreCommentsOfCopiedManifest() {
     Origin original = value -> Optional.of(new Origin.Source(
         new Place("k8s/own.yaml", value.place().line() - 1, value.place().column(), ""), false));
     String text = "# header\n"
         + with("image: apache/kafka:latest", "# kafka-k3s:ignore KK9001,KK9002 a test bed");
     LintRun run = run(Baseline.none(), false);
-    Bundles.judge(
+    Bundles.lint(
         run,
         Bundles.of("a", Map.of("kafka.yaml", text), LintContext.NONE),
         LintSettings.DEFAULT,
@@ -213,7 +214,7 @@ class LintRunTest {
   }
 
   @Test
-  void anAnnotationSuppressesInItsObject() {
+  void ignoreAnnotationSuppressesFindingsInItsObject() {
     String annotated = BROKER.replace(
         "  name: kafka\nspec",
         "  name: kafka\n  annotations:\n"
@@ -227,7 +228,7 @@ class LintRunTest {
   }
 
   @Test
-  void suppressionsInFilesThatAreNotAppliedStay() {
+  void doesNotReportSuppressionsInUnappliedFilesAsUnused() {
     String example = """
         # kafka-k3s:ignore KK8004 an example
         apiVersion: v1
@@ -247,12 +248,12 @@ class LintRunTest {
         "other.yaml",
         example.replace("KK9005", "KK1005"));
     LintRun run = new LintRun(Bundles.rules("KK9005"), TODAY, Baseline.none(), false);
-    Bundles.judge(run, Bundles.of("a", texts, LintContext.NONE), LintSettings.DEFAULT);
+    Bundles.lint(run, Bundles.of("a", texts, LintContext.NONE), LintSettings.DEFAULT);
     assertEquals(List.of("a/other.yaml:2 KK9005 warning"), shown(run.finish(LintSettings.DEFAULT)));
   }
 
   @Test
-  void whatIsSuppressedInVainIsAFinding() {
+  void reportsInvalidOrUnusedSuppressions() {
     String image = "apache/kafka:latest";
     String unmoved = "a/kafka.yaml:11 KK9001 error";
     for (String comment : List.of(
@@ -272,7 +273,7 @@ class LintRunTest {
   }
 
   @Test
-  void decisionsWeighRulesAnew() {
+  void ruleOverridesChangeSeverityOrDisableRule() {
     LintSettings settings = settings("KK7004", Optional.of(ERROR), "outages cost us");
     assertEquals(
         List.of("a/kafka.yaml:8 KK7004 error", "a/kafka.yaml:11 KK9001 error"),
@@ -296,11 +297,12 @@ class LintRunTest {
 
   private static LintSettings settings(String rule, Optional<Severity> severity, String reason) {
     return new LintSettings(
-        Map.of(rule, new LintSettings.Decision(severity, reason, DECIDED)), Optional.of(ERROR));
+        Map.of(rule, new LintSettings.Decision(severity, reason, OVERRIDE_LOCATION)),
+        Optional.of(ERROR));
   }
 
   @Test
-  void infosThatNobodyCanActOnAreLeftOut() {
+  void omitsIgnoredInfos() {
     String tagged = BROKER.replace(":latest", ":4.3.1");
     String grace = "a/kafka.yaml:8 KK7004 warning";
     LintSettings ignoredInfos =
@@ -316,7 +318,7 @@ class LintRunTest {
     String suppressed = tagged.replace(":4.3.1", ":4.3.1 # kafka-k3s:ignore KK9001 a test bed");
     assertEquals(List.of(grace), shown(lint(suppressed, ignoredInfos, Baseline.none())));
     LintRun before = run(Baseline.none(), true);
-    Bundles.judge(
+    Bundles.lint(
         before,
         Bundles.of("a", Map.of("kafka.yaml", tagged), LintContext.NONE),
         LintSettings.DEFAULT);
@@ -335,7 +337,7 @@ class LintRunTest {
   }
 
   @Test
-  void failsFromTheBoundOn() {
+  void failsAtOrAboveFailOnSeverity() {
     String calm = BROKER.replace(":latest", ":4.3.1@sha256:" + "0".repeat(64));
     assertFalse(lint(calm, LintSettings.DEFAULT, Baseline.none()).isFailure());
     LintSettings strict = LintSettings.DEFAULT.failingOn(Optional.of(WARNING));
@@ -345,7 +347,7 @@ class LintRunTest {
   }
 
   @Test
-  void theBaselineSurvivesAMoreExactRule() {
+  void baselineStaysValidWhenMoreSpecificRuleIsAdded() {
     String claim = BROKER.replace("apache/kafka:latest", "apache/kafka:4.1.1") + """
                 env:
                 - {name: KAFKA_PROCESS_ROLES, value: "broker,controller"}
@@ -358,21 +360,21 @@ class LintRunTest {
         """;
     LintInput subject = Bundles.of("a", Map.of("kafka.yaml", claim), LintContext.NONE);
     LintRun before = new LintRun(Bundles.rules("KK6001"), TODAY, Baseline.none(), true);
-    Bundles.judge(before, subject, LintSettings.DEFAULT);
+    Bundles.lint(before, subject, LintSettings.DEFAULT);
     LintRun after = new LintRun(
         Bundles.rules("KK6001", "KK6011"),
         TODAY,
         Baseline.parse("baseline.txt", before.baselineText("", "./"), "./"),
         false);
-    Bundles.judge(after, subject, LintSettings.DEFAULT);
+    Bundles.lint(after, subject, LintSettings.DEFAULT);
     assertEquals(
         List.of("a/kafka.yaml:18 KK6011 warning"), shown(after.finish(LintSettings.DEFAULT)));
   }
 
   @Test
-  void theBaselineSurvivesMovedLinesAndNothingElse() {
+  void baselineMatchesMovedLinesButNotChangedValues() {
     LintRun first = run(Baseline.none(), true);
-    Bundles.judge(
+    Bundles.lint(
         first,
         Bundles.of("a", Map.of("kafka.yaml", BROKER), LintContext.NONE),
         LintSettings.DEFAULT);
@@ -390,21 +392,21 @@ class LintRunTest {
   }
 
   @Test
-  void theBaselineSurvivesAnotherSeverity() {
+  void baselineMatchesAfterSeverityChange() {
     LintRun before = run(Baseline.none(), true);
-    Bundles.judge(
-        before, Bundles.of("a", Map.of("kafka.yaml", BROKER), OURS), LintSettings.DEFAULT);
+    Bundles.lint(
+        before, Bundles.of("a", Map.of("kafka.yaml", BROKER), GENERATED), LintSettings.DEFAULT);
     Baseline baseline = Baseline.parse("baseline.txt", before.baselineText("", "./"), "./");
     LintRun now = run(baseline, false);
-    Bundles.judge(
+    Bundles.lint(
         now, Bundles.of("a", Map.of("kafka.yaml", BROKER), LintContext.NONE), LintSettings.DEFAULT);
     assertEquals(List.of(), shown(now.finish(LintSettings.DEFAULT)));
   }
 
   @Test
-  void lintsShareABaseline() {
+  void severalDirectoriesShareOneBaselineFile() {
     LintRun run = run(Baseline.none(), true);
-    Bundles.judge(
+    Bundles.lint(
         run, Bundles.of("a", Map.of("kafka.yaml", BROKER), LintContext.NONE), LintSettings.DEFAULT);
     String orders = run.baselineText("", "orders/");
     String both = run.baselineText(orders, "billing/");
@@ -420,9 +422,9 @@ class LintRunTest {
   }
 
   @Test
-  void keepsTheBaselinesOfEarlierVersions() {
+  void readsBaselineInOlderFormat() {
     LintRun run = run(Baseline.none(), true);
-    Bundles.judge(
+    Bundles.lint(
         run, Bundles.of("a", Map.of("kafka.yaml", BROKER), LintContext.NONE), LintSettings.DEFAULT);
     String now = run.baselineText("", "./");
     String before = now.replace(" ./ ", " ");
@@ -433,7 +435,7 @@ class LintRunTest {
   }
 
   @Test
-  void staleOutputCannotWait() {
+  void staleOutputIsNeverBaselined() {
     Finding stale = new Finding(STALE_OUTPUT, ERROR, Place.ofFile("kafka.yaml"), "it is stale", "");
     LintRun first = run(Baseline.none(), true);
     first.add(stale, LintSettings.DEFAULT);
@@ -441,11 +443,11 @@ class LintRunTest {
   }
 
   @Test
-  void keepsTheHeaviestAndCountsAll() {
+  void keepsMostSevereFindingsAndCountsAllWhenOverLimit() {
     LintRun run = run(Baseline.none(), false);
     for (int i = 0; i < LintRun.MAX_FINDINGS + 10; i++) {
-      Bundles.judge(
-          run, Bundles.of("b" + i, Map.of("kafka.yaml", BROKER), OURS), LintSettings.DEFAULT);
+      Bundles.lint(
+          run, Bundles.of("b" + i, Map.of("kafka.yaml", BROKER), GENERATED), LintSettings.DEFAULT);
     }
     LintReport report = run.finish(LintSettings.DEFAULT);
     assertEquals(2 * (LintRun.MAX_FINDINGS + 10), report.total());
@@ -460,7 +462,7 @@ class LintRunTest {
   }
 
   @Test
-  void reportsWhatIsAboutNoBundle() {
+  void reportsFindingOutsideAnyBundle() {
     LintRun run = run(Baseline.none(), false);
     Finding finding = new Finding(
         RuleTable.rule("KK7004"), WARNING, Place.ofFile("deploy/x.yaml"), "it is stale", "");
@@ -471,32 +473,33 @@ class LintRunTest {
   }
 
   @Test
-  void aRetiredRuleMayGoOnToBeNamed() {
+  void acceptsRetiredRuleIdsInSuppressions() {
     String number = BROKER.replace(
         "        image",
         "        # kafka-k3s:ignore KK3511,uneven-racks a small one\n"
             + "        args: [3] # kafka-k3s:ignore KK9013 it is replaced by KK1004\n        image");
     LintSettings settings = new LintSettings(
-        Map.of("KK6013", new LintSettings.Decision(Optional.empty(), "a test bed", DECIDED)),
+        Map.of(
+            "KK6013", new LintSettings.Decision(Optional.empty(), "a test bed", OVERRIDE_LOCATION)),
         Optional.empty());
     Baseline baseline = Baseline.parse("b.txt", "0".repeat(32) + " ./ KK3512 a.yaml\n", "./");
     LintRun run = new LintRun(Bundles.rules("KK1004"), TODAY, baseline, false);
-    Bundles.judge(run, Bundles.of("a", Map.of("kafka.yaml", number), LintContext.NONE), settings);
-    assertEquals(Set.of(), run.unneeded());
+    Bundles.lint(run, Bundles.of("a", Map.of("kafka.yaml", number), LintContext.NONE), settings);
+    assertEquals(Set.of(), run.unusedSuppressionLocations());
     LintReport report = run.finish(settings);
     assertEquals(List.of(), shown(report));
     assertEquals(1, report.suppressed());
   }
 
   @Test
-  void aBaselineKnowsFindingsOfTheRuleThatWasReplaced() {
+  void baselineEntryOfRetiredRuleMatchesItsSuccessor() {
     String number = BROKER.replace("        image", "        args: [3]\n        image");
     LintInput subject = Bundles.of("a", Map.of("kafka.yaml", number), LintContext.NONE);
     String key = Bundles.check(Bundles.rules("KK1004"), subject).get(0).keyed().key();
     String before = Fingerprint.of(key.replace("KK1004", "KK9013")) + " ./ KK9013 kafka\n";
     Baseline baseline = Baseline.parse("b.txt", before, "./");
     LintRun run = new LintRun(Bundles.rules("KK1004"), TODAY, baseline, false);
-    Bundles.judge(run, subject, LintSettings.DEFAULT);
+    Bundles.lint(run, subject, LintSettings.DEFAULT);
     assertEquals(List.of(), shown(run.finish(LintSettings.DEFAULT)));
   }
 }

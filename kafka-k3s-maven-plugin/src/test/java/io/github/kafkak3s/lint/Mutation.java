@@ -78,21 +78,22 @@ record Mutation(
   }
 
   /** Returns the base bundle with this mutation's lint context applied. */
-  MutationBase placed(MutationBase good) throws IOException {
+  MutationBase withContext(MutationBase good) throws IOException {
     return new MutationBase(
-        good.texts(), RuleCase.intent(RuleCase.bareIntent(intent, new TreeSet<>()), good.intent()));
+        good.texts(),
+        RuleCase.intent(RuleCase.stripIntentMarkers(intent, new TreeSet<>()), good.intent()));
   }
 
   /**
    * Applies the edits to the base bundle and returns the resulting case with its expected findings.
    */
-  RuleCase spoilt(MutationBase placed) {
+  RuleCase applyTo(MutationBase placed) {
     SortedMap<String, String> texts = new TreeMap<>(placed.texts());
     edits.forEach((file, lines) -> texts.compute(
         file,
         (name, text) -> lines == null ? null : LineEdits.apply(text == null ? "" : text, lines)));
     RuleCase spoilt = RuleCase.of(texts, placed.intent());
-    RuleCase.bareIntent(intent, spoilt.expected());
+    RuleCase.stripIntentMarkers(intent, spoilt.expected());
     return spoilt;
   }
 }

@@ -51,7 +51,7 @@ record MutationBase(SortedMap<String, String> texts, LintContext intent) {
   }
 
   /** Lints the given manifests in this bundle's context. */
-  List<ObjectFinding> judge(SortedMap<String, String> others) {
+  List<ObjectFinding> lint(SortedMap<String, String> others) {
     return Bundles.check(ListedRule.all(), Bundles.of(others, intent));
   }
 }

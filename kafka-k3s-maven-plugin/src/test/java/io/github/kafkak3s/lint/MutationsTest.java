@@ -42,13 +42,13 @@ class MutationsTest {
       "script", List.of("KK2116", "KK8001"));
 
   @TestFactory
-  Stream<DynamicTest> goodBundles() throws IOException {
+  Stream<DynamicTest> goodBundlesHaveOnlyAcceptedWarnings() throws IOException {
     return GoodBundles.names().stream()
         .map(name -> dynamicTest(name, () -> {
           MutationBase base = MutationBase.read(name);
           assertEquals(
               ACCEPTED.getOrDefault(name, List.of()),
-              base.judge(base.texts()).stream()
+              base.lint(base.texts()).stream()
                   .filter(hit -> hit.finding().severity() != Severity.INFO)
                   .map(ObjectFinding::ruleId)
                   .sorted()
@@ -57,13 +57,13 @@ class MutationsTest {
   }
 
   @TestFactory
-  Stream<DynamicTest> mutations() throws IOException {
+  Stream<DynamicTest> mutationAddsExactlyItsMarkedFindings() throws IOException {
     Map<String, MutationBase> bases = new TreeMap<>();
     Map<String, List<ObjectFinding>> givens = new TreeMap<>();
     for (String name : GoodBundles.names()) {
       MutationBase base = MutationBase.read(name);
       bases.put(name, base);
-      givens.put(name, base.judge(base.texts()));
+      givens.put(name, base.lint(base.texts()));
     }
     return RuleCases.mutations().stream()
         .filter(mutation -> ONLY.isEmpty() || ONLY.equals(mutation.rule()))
@@ -74,14 +74,14 @@ class MutationsTest {
 
   private static void check(Mutation mutation, MutationBase good, List<ObjectFinding> before)
       throws IOException {
-    MutationBase base = mutation.placed(good);
-    RuleCase spoilt = mutation.spoilt(base);
+    MutationBase base = mutation.withContext(good);
+    RuleCase spoilt = mutation.applyTo(base);
     assertTrue(
         !mutation.intent().isEmpty() || !spoilt.texts().equals(base.texts()), "nothing is edited");
     assertTrue(
         spoilt.expected().stream().anyMatch(mark -> mark.contains(" " + mutation.rule() + " ")),
         "no marker of " + mutation.rule());
-    List<ObjectFinding> come = new ArrayList<>(base.judge(spoilt.texts()));
+    List<ObjectFinding> come = new ArrayList<>(base.lint(spoilt.texts()));
     List<ObjectFinding> given = new ArrayList<>(before);
     // Insertions shift later JSON pointers, so match by exact location first and then by identity
     // alone.

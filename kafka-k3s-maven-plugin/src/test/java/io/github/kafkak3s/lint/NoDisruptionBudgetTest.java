@@ -42,8 +42,8 @@ class NoDisruptionBudgetTest {
         + " 'name: ctl, namespace: shop}\nspec:\n  serviceName: ctl\n  replicas: 3',"
         + " together, controllers",
   })
-  void namesTheLoss(String base, String from, String to, String evicted, String lost)
-      throws IOException {
+  void describesOutageByRoleAndPlacement(
+      String base, String from, String to, String evicted, String lost) throws IOException {
     Map<String, String> texts = new TreeMap<>(MutationBase.read(base).texts());
     if (!from.equals("x")) {
       String with = to.equals("AFFINITY") ? AFFINITY : to;

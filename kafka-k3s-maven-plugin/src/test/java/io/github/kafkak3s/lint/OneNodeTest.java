@@ -25,7 +25,7 @@ class OneNodeTest {
   private static final int MAX_SHOWN = 3;
 
   @TestFactory
-  Stream<DynamicTest> theFaultComesFirst() throws IOException {
+  Stream<DynamicTest> showsMarkedErrorFirst() throws IOException {
     return Mutation.read(CaseFiles.group("lint").resolve("one-node.txt")).stream()
         .map(each -> dynamicTest(each.name(), () -> check(each)));
   }
@@ -34,9 +34,9 @@ class OneNodeTest {
     MutationBase base = mutation.base().equals("nothing")
         ? new MutationBase(new TreeMap<>(), LintContext.NONE)
         : MutationBase.read(mutation.base());
-    RuleCase made = mutation.spoilt(mutation.placed(base));
+    RuleCase made = mutation.applyTo(mutation.withContext(base));
     LintRun run = new LintRun(ListedRule.all(), LocalDate.of(2027, 1, 1), Baseline.none(), false);
-    Bundles.judge(run, Bundles.of(made.texts(), made.intent()), LintSettings.DEFAULT);
+    Bundles.lint(run, Bundles.of(made.texts(), made.intent()), LintSettings.DEFAULT);
     LintReport report = run.finish(LintSettings.DEFAULT);
     LintConsole console = new LintConsole(report, "", name -> Optional.empty(), false, "");
     List<String> shown = console.lines().stream()

@@ -57,7 +57,7 @@ class RandomKustomizationsTest {
       """;
 
   /** Extra lines for the overlay, both valid entries and typical mistakes. */
-  private static final List<String> SAID = List.of(
+  private static final List<String> OVERLAY_LINES = List.of(
       "patches: [{path: more.yaml}]",
       "patchesStrategicMerge: [more.yaml]",
       "patches: [{path: more.yaml, target: {kind: Deployment}}]",
@@ -88,7 +88,7 @@ class RandomKustomizationsTest {
       "crds: [absent.yaml]",
       "transformers: [absent.yaml]");
 
-  private static final int INPUTS = 2 * SAID.size();
+  private static final int INPUTS = 2 * OVERLAY_LINES.size();
 
   /** Generates a random overlay and its base. */
   private record Input(int seed, Random random) {
@@ -121,7 +121,7 @@ class RandomKustomizationsTest {
           overlay.resolve("more.yaml"),
           patch.formatted("kafka", one("", "", ", namespace: events")));
       Files.writeString(overlay.resolve("ghost.yaml"), patch.formatted("worker", ""));
-      String said = SAID.get(seed % SAID.size());
+      String said = OVERLAY_LINES.get(seed % OVERLAY_LINES.size());
       Files.writeString(
           overlay.resolve("kustomization.yaml"),
           (said.startsWith("resources") ? "" : "resources: [../base]\n")
@@ -133,7 +133,7 @@ class RandomKustomizationsTest {
   }
 
   @Test
-  void areRejectedAsByKustomize(@TempDir Path root) throws Exception {
+  void rejectsSameKustomizationsAsKubectl(@TempDir Path root) throws Exception {
     assumeTrue(Kustomize.isAvailable(), "kubectl is not installed");
     List<String> differences = new ArrayList<>();
     int rejected = 0;

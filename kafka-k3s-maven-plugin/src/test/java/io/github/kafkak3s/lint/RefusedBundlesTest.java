@@ -20,7 +20,7 @@ import org.junit.jupiter.api.Test;
  */
 class RefusedBundlesTest {
   @Test
-  void noneIsAcceptedLater() throws IOException {
+  void listedCasesRemainErrorsInGeneratedBundles() throws IOException {
     List<String> accepted = new ArrayList<>();
     for (String line : Files.readAllLines(CaseFiles.group("lint").resolve("refused.txt"))) {
       String id = line.substring(0, line.indexOf(':'));

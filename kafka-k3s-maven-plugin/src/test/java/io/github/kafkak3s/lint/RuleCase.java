@@ -45,7 +45,8 @@ record RuleCase(SortedMap<String, String> texts, LintContext intent, SortedSet<S
   static RuleCase read(SortedMap<String, String> files) throws IOException {
     SortedMap<String, String> texts = new TreeMap<>(files);
     SortedSet<String> expected = new TreeSet<>();
-    String said = texts.containsKey(INTENT) ? bareIntent(texts.remove(INTENT), expected) : "";
+    String said =
+        texts.containsKey(INTENT) ? stripIntentMarkers(texts.remove(INTENT), expected) : "";
     return of(texts, intent(said, LintContext.NONE), expected);
   }
 
@@ -57,7 +58,7 @@ record RuleCase(SortedMap<String, String> texts, LintContext intent, SortedSet<S
   private static RuleCase of(
       SortedMap<String, String> texts, LintContext intent, SortedSet<String> expected) {
     SortedMap<String, String> bare = new TreeMap<>();
-    texts.forEach((file, text) -> bare.put(file, bare(file, text, expected)));
+    texts.forEach((file, text) -> bare.put(file, stripMarkers(file, text, expected)));
     return new RuleCase(bare, intent, expected);
   }
 
@@ -79,7 +80,7 @@ record RuleCase(SortedMap<String, String> texts, LintContext intent, SortedSet<S
         Optional.ofNullable(properties.getProperty("loadBalancer")).or(given::loadBalancer),
         given.release(),
         given.secrets(),
-        given.isOurs() || Boolean.parseBoolean(properties.getProperty("ours")),
+        given.isGenerated() || Boolean.parseBoolean(properties.getProperty("ours")),
         guarantees(text),
         Optional.empty());
   }
@@ -87,8 +88,8 @@ record RuleCase(SortedMap<String, String> texts, LintContext intent, SortedSet<S
   /**
    * Strips the markers from {@code intent.properties} text and adds them to the expected findings.
    */
-  static String bareIntent(String text, SortedSet<String> expected) {
-    return bare(INTENT, text, expected);
+  static String stripIntentMarkers(String text, SortedSet<String> expected) {
+    return stripMarkers(INTENT, text, expected);
   }
 
   /**
@@ -134,7 +135,7 @@ record RuleCase(SortedMap<String, String> texts, LintContext intent, SortedSet<S
     return guarantees;
   }
 
-  private static String bare(String file, String text, SortedSet<String> expected) {
+  private static String stripMarkers(String file, String text, SortedSet<String> expected) {
     StringBuilder bare = new StringBuilder();
     int number = 1;
     for (String line : text.split("(?<=\n)")) {
@@ -143,7 +144,7 @@ record RuleCase(SortedMap<String, String> texts, LintContext intent, SortedSet<S
         for (String mark : line.substring(at + LineEdits.MARKER.length()).split(",")) {
           expected.add(withSeverity(file + ":" + number + " " + mark.strip()));
         }
-        line = LineEdits.bare(line) + "\n";
+        line = LineEdits.withoutExpectation(line) + "\n";
       }
       bare.append(line);
       number++;

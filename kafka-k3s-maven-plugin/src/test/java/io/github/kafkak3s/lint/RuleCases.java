@@ -44,11 +44,11 @@ public final class RuleCases {
     Map<String, MutationBase> bases = new HashMap<>();
     bases.put("nothing", new MutationBase(new TreeMap<>(), LintContext.NONE));
     for (Mutation each : edited(id)) {
-      if (isAlone(each.name())) {
+      if (isSingleRuleCase(each.name())) {
         if (!bases.containsKey(each.base())) {
           bases.put(each.base(), MutationBase.read(each.base()));
         }
-        RuleCase made = each.spoilt(each.placed(bases.get(each.base())));
+        RuleCase made = each.applyTo(each.withContext(bases.get(each.base())));
         cases.put(each.name(), made);
         bases.put(each.name(), new MutationBase(made.texts(), made.intent()));
       }
@@ -65,7 +65,7 @@ public final class RuleCases {
   static List<Mutation> mutations() throws IOException {
     List<Mutation> mutations = new ArrayList<>();
     for (String id : ids()) {
-      edited(id).stream().filter(each -> !isAlone(each.name())).forEach(mutations::add);
+      edited(id).stream().filter(each -> !isSingleRuleCase(each.name())).forEach(mutations::add);
     }
     return mutations;
   }
@@ -79,7 +79,7 @@ public final class RuleCases {
     return texts;
   }
 
-  private static boolean isAlone(String name) {
+  private static boolean isSingleRuleCase(String name) {
     return name.startsWith("bad-") || name.startsWith("good-");
   }
 

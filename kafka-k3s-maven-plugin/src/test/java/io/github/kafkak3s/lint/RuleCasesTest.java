@@ -25,7 +25,7 @@ class RuleCasesTest {
   private static final Pattern UNFORMATTED = Pattern.compile("%([0-9]\\$)?s");
 
   @TestFactory
-  Stream<DynamicTest> cases() throws IOException {
+  Stream<DynamicTest> ruleReportsExactlyItsMarkers() throws IOException {
     Stream.Builder<DynamicTest> tests = Stream.builder();
     for (String id : RuleCases.ids()) {
       if (ONLY.isEmpty() || ONLY.equals(id)) {

@@ -41,7 +41,7 @@ class RuleCatalogueTest {
   private static final Pattern IS_RULE = Pattern.compile("class \\w+ implements \\w*Rule\\b");
 
   /** The optional keys in the front matter of a rule page. */
-  private static final Set<String> MORE = Set.of(
+  private static final Set<String> OPTIONAL_KEYS = Set.of(
       "retired",
       "was",
       "per-value",
@@ -65,14 +65,15 @@ class RuleCatalogueTest {
       assertTrue(!rule.summary().isBlank() && !rule.summary().endsWith("."), rule.id());
       for (String word : row.more().keySet()) {
         assertTrue(
-            MORE.contains(word), "%s: \"%s\" is not one of %s".formatted(rule.id(), word, MORE));
+            OPTIONAL_KEYS.contains(word),
+            "%s: \"%s\" is not one of %s".formatted(rule.id(), word, OPTIONAL_KEYS));
       }
     }
   }
 
   /** GitHub renders front matter as a table, and shows an error if it is not valid YAML. */
   @Test
-  void everyHeadMeansTheSameAsYaml() throws IOException {
+  void frontMatterOfEveryPageParsesAsYaml() throws IOException {
     for (RuleTable.Row row : RuleTable.rows()) {
       String page = Files.readString(PAGES.resolve(row.rule().page()));
       Map<String, Object> head = new Yaml().load(page.split("(?m)^---$")[1]);
@@ -83,7 +84,7 @@ class RuleCatalogueTest {
   }
 
   @Test
-  void theManualNamesTheInfosThatAreNotCounted() throws IOException {
+  void manualListsUncountedInfoRules() throws IOException {
     String manual = Files.readString(CaseFiles.repository().resolve("docs/lint.md"));
     String uncounted = RuleTable.rows().stream()
         .filter(row -> !row.isRetired())
@@ -98,10 +99,10 @@ class RuleCatalogueTest {
   @TestFactory
   Stream<DynamicTest> everyRuleHasAPageAndCases() {
     return RuleTable.rows().stream()
-        .map(row -> dynamicTest(row.rule().id(), () -> assertEquals(List.of(), lacks(row))));
+        .map(row -> dynamicTest(row.rule().id(), () -> assertEquals(List.of(), missingParts(row))));
   }
 
-  private static List<String> lacks(RuleTable.Row row) throws IOException {
+  private static List<String> missingParts(RuleTable.Row row) throws IOException {
     Rule rule = row.rule();
     List<String> lacks = new ArrayList<>();
     String text = RuleTable.page(rule);
@@ -136,7 +137,7 @@ class RuleCatalogueTest {
   }
 
   @Test
-  void everyPageAndCaseIsOfARule() throws IOException {
+  void everyPageAndCaseBelongsToARule() throws IOException {
     List<String> orphans = new ArrayList<>();
     try (Stream<Path> pages = Files.list(PAGES)) {
       pages
@@ -155,7 +156,7 @@ class RuleCatalogueTest {
   }
 
   @Test
-  void precedenceAndCausesNameRules() {
+  void precedenceAndCausesReferToExistingRules() {
     for (ListedRule rule : ListedRule.all()) {
       Set<String> others = new HashSet<>(rule.causes());
       rule.precedes().forEach(each -> others.add(each.ruleId()));
@@ -165,7 +166,7 @@ class RuleCatalogueTest {
   }
 
   @Test
-  void whatReplacesARuleIsReported() {
+  void successorOfRetiredRuleIsActive() {
     for (RuleTable.Row row : RuleTable.rows()) {
       String id = row.current().id();
       boolean isReported = !RuleTable.find(id).orElseThrow().isRetired();
@@ -174,7 +175,7 @@ class RuleCatalogueTest {
   }
 
   @Test
-  void noRulePrecedesItself() {
+  void precedenceHasNoCycles() {
     Map<String, Set<String>> superseded = new HashMap<>();
     for (ListedRule rule : ListedRule.all()) {
       Set<String> ids = new HashSet<>();
@@ -188,7 +189,7 @@ class RuleCatalogueTest {
 
   /** Lint runs only the classes that the rule table names, so an unlisted class would never run. */
   @Test
-  void everyClassHasARow() throws IOException {
+  void everyRuleClassIsListedInRuleTable() throws IOException {
     Path classes = CaseFiles.repository()
         .resolve("kafka-k3s-maven-plugin/src/main/java/io/github/kafkak3s/lint/rules");
     Set<String> left = new TreeSet<>();

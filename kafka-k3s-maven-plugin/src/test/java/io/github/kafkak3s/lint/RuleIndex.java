@@ -66,9 +66,10 @@ public final class RuleIndex {
         |---|---|---|
         """);
     for (RuleTable.Row row : rows()) {
-      if (isErrorByHand(row)) {
+      if (isErrorInHandWrittenManifests(row)) {
         Rule rule = row.rule();
-        text.append("| %s | %s | %s |\n".formatted(link(rule), rule.slug(), certainty(rule)));
+        text.append(
+            "| %s | %s | %s |\n".formatted(link(rule), rule.slug(), firstConsequence(rule)));
       }
     }
     text.append(
@@ -84,17 +85,17 @@ public final class RuleIndex {
   }
 
   /** Returns whether a rule can report an error in hand-written manifests. */
-  private static boolean isErrorByHand(RuleTable.Row row) throws IOException {
+  private static boolean isErrorInHandWrittenManifests(RuleTable.Row row) throws IOException {
     String mark = " " + row.rule().id() + " error";
     return !row.check().isEmpty()
         && (row.rule().severity() == Severity.ERROR
             || RuleCases.of(row.rule().id()).values().stream()
-                .filter(each -> !each.intent().isOurs())
+                .filter(each -> !each.intent().isGenerated())
                 .anyMatch(each -> each.expected().stream().anyMatch(line -> line.endsWith(mark))));
   }
 
   /** Returns the first sentence of the "What happens" section of a rule's page. */
-  static String certainty(Rule rule) throws IOException {
+  static String firstConsequence(Rule rule) throws IOException {
     String page =
         Files.readString(CaseFiles.repository().resolve("docs/rules").resolve(rule.page()));
     String text =

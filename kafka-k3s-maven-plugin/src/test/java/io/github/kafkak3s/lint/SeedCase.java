@@ -13,7 +13,7 @@ final class SeedCase {
   static RuleCase read() throws IOException {
     return new RuleCase(
         CaseFiles.texts(CaseFiles.group("lint/seed/manifests")),
-        LintContext.NONE.withNodes(LintContext.counted(1, 2)),
+        LintContext.NONE.withNodes(LintContext.placeholderNodes(1, 2)),
         new TreeSet<>());
   }
 }

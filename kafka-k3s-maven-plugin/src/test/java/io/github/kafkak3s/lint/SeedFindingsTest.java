@@ -16,7 +16,7 @@ import org.junit.jupiter.api.Test;
  */
 class SeedFindingsTest {
   @Test
-  void findsExactlyWhatIsExpected() throws IOException {
+  void seedManifestsHaveExactlyTheExpectedFindings() throws IOException {
     SortedSet<String> expected =
         Files.readAllLines(CaseFiles.group("lint/seed").resolve("expected.txt")).stream()
             .filter(line -> !line.startsWith("#"))

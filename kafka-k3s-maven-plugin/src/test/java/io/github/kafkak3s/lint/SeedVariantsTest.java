@@ -46,7 +46,7 @@ class SeedVariantsTest {
   private static List<String> found(Map<String, String> texts) {
     return Bundles.check(
             ListedRule.all(),
-            Bundles.of(texts, LintContext.NONE.withNodes(LintContext.counted(1, 2))))
+            Bundles.of(texts, LintContext.NONE.withNodes(LintContext.placeholderNodes(1, 2))))
         .stream()
         .map(hit -> String.join(
             " ",
@@ -90,34 +90,34 @@ class SeedVariantsTest {
   }
 
   @Test
-  void inWideBlocksWithQuotes() throws IOException {
-    assertSame(each(OtherForm::wide, ".yaml"));
+  void sameFindingsWithWideIndentAndQuotes() throws IOException {
+    assertSame(each(YamlStyles::wide, ".yaml"));
   }
 
   @Test
-  void inFlowStyle() throws IOException {
-    assertSame(each(node -> OtherForm.flow(node) + "\n", ".yml"));
+  void sameFindingsInFlowStyle() throws IOException {
+    assertSame(each(node -> YamlStyles.flow(node) + "\n", ".yml"));
   }
 
   @Test
-  void inCanonicalForm() throws IOException {
-    assertSame(each(node -> YamlWriter.write(OtherForm.tree(node)), ".yaml"));
+  void sameFindingsInCanonicalForm() throws IOException {
+    assertSame(each(node -> YamlWriter.write(YamlStyles.tree(node)), ".yaml"));
   }
 
   @Test
-  void asJson() throws IOException {
-    assertSame(each(node -> JsonWriter.write(OtherForm.tree(node)), ".json"));
+  void sameFindingsInJson() throws IOException {
+    assertSame(each(node -> JsonWriter.write(YamlStyles.tree(node)), ".json"));
   }
 
   @Test
-  void withWindowsLineEnds() throws IOException {
+  void sameFindingsWithWindowsLineEndings() throws IOException {
     Map<String, String> texts = new TreeMap<>();
     seed().forEach((file, text) -> texts.put(file, text.replace("\n", "\r\n")));
     assertSame(texts);
   }
 
   @Test
-  void inAnotherOrderOfFiles() throws IOException {
+  void sameFindingsWithFilesReordered() throws IOException {
     List<Map.Entry<String, String>> files = new ArrayList<>(seed().entrySet());
     Map<String, String> texts = new TreeMap<>();
     for (int i = 0; i < files.size(); i++) {
@@ -127,7 +127,7 @@ class SeedVariantsTest {
   }
 
   @Test
-  void withComments() throws IOException {
+  void sameFindingsWithComments() throws IOException {
     Map<String, String> texts = new TreeMap<>();
     seed()
         .forEach((file, text) -> texts.put(
@@ -139,12 +139,12 @@ class SeedVariantsTest {
   }
 
   @Test
-  void inOneFile() throws IOException {
+  void sameFindingsInSingleFile() throws IOException {
     assertSame(Map.of("kafka.yaml", String.join("---\n", seed().values())));
   }
 
   @Test
-  void inOneFileFromTheWorkloadOn() throws IOException {
+  void sameFindingsInSingleFileWithWorkloadFirst() throws IOException {
     SortedMap<String, String> seed = seed();
     assertSame(Map.of(
         "all.yaml",
@@ -154,12 +154,12 @@ class SeedVariantsTest {
   }
 
   @Test
-  void asOneList() throws IOException {
+  void sameFindingsInKubernetesList() throws IOException {
     Map<String, Object> list = new LinkedHashMap<>();
     list.put("apiVersion", "v1");
     list.put("kind", "List");
     List<Object> items = new ArrayList<>();
-    seed().forEach((file, text) -> items.add(OtherForm.tree(document(file, text))));
+    seed().forEach((file, text) -> items.add(YamlStyles.tree(document(file, text))));
     list.put("items", items);
     assertSame(Map.of("kafka.yaml", YamlWriter.write(list)));
     assertSame(Map.of("kafka.json", JsonWriter.write(list)));
@@ -209,7 +209,7 @@ class SeedVariantsTest {
   }
 
   @Test
-  void withOtherNames() throws IOException {
+  void sameRulesReportWhenObjectsAreRenamed() throws IOException {
     List<String> expected = new ArrayList<>(byRule(found(seed())));
     // Only KAFKA_PORT, injected for a Service named exactly kafka, stops Confluent's image.
     expected.replaceAll(finding -> finding.replace("KK5004 warning", "KK5004 info"));
@@ -217,7 +217,7 @@ class SeedVariantsTest {
   }
 
   @Test
-  void withAServiceWhoseVariablesNoImageReads() throws IOException {
+  void noServiceLinkFindingWhenServiceLacksKafkaPrefix() throws IOException {
     List<String> expected = new ArrayList<>(byRule(found(seed())));
     expected.removeIf(finding -> finding.startsWith("KK5004"));
     assertEquals("", difference(expected, byRule(found(renamed("peers")))));
@@ -230,8 +230,8 @@ class SeedVariantsTest {
    * @param gone the rules whose findings disappear
    * @param come the new findings, each as rule and severity
    */
-  private record Mend(String name, List<String> edits, List<String> gone, List<String> come) {
-    Mend(String name, String file, String from, String to, String... gone) {
+  private record DefectFix(String name, List<String> edits, List<String> gone, List<String> added) {
+    DefectFix(String name, String file, String from, String to, String... gone) {
       this(name, List.of(file, from, to), List.of(gone), List.of());
     }
 
@@ -277,9 +277,9 @@ class SeedVariantsTest {
           failureThreshold: 60
 """;
 
-  private static Mend variable(String name, String value, String come, String... gone) {
+  private static DefectFix variable(String name, String value, String come, String... gone) {
     String behind = "        volumeMounts:\n        - name: config\n";
-    return new Mend(
+    return new DefectFix(
         name,
         List.of(
             STATEFUL_SET,
@@ -289,28 +289,28 @@ class SeedVariantsTest {
         come.isEmpty() ? List.of() : List.of(come));
   }
 
-  private static Mend pod(String name, String lines, String... gone) {
-    return new Mend(
+  private static DefectFix pod(String name, String lines, String... gone) {
+    return new DefectFix(
         name, STATEFUL_SET, POD, POD.replace("      affinity", lines + "      affinity"), gone);
   }
 
-  private static final List<Mend> MENDS = List.of(
-      new Mend(
+  private static final List<DefectFix> FIXES = List.of(
+      new DefectFix(
           "a pinned tag",
           List.of(STATEFUL_SET, "cp-kafka:latest", "cp-kafka:8.1.0"),
           List.of("KK9001"),
           List.of("KK9001 info")),
-      new Mend(
+      new DefectFix(
           "a release that does not freeze min.insync.replicas",
           List.of(STATEFUL_SET, "cp-kafka:latest", "cp-kafka:8.0.0"),
           List.of("KK3507", "KK9001"),
           List.of("KK9001 info")),
-      new Mend(
+      new DefectFix(
           "a pinned helper",
           List.of(STATEFUL_SET, "image: busybox", "image: busybox:1.37.0"),
           List.of("KK9002"),
           List.of("KK9002 info")),
-      new Mend(
+      new DefectFix(
           "base64",
           List.of(
               SECRET,
@@ -321,14 +321,14 @@ class SeedVariantsTest {
               "eW91cl90cnVzdHN0b3JlX3Bhc3N3b3Jk"),
           List.of("KK1001", "KK1002"),
           List.of()),
-      new Mend(
+      new DefectFix(
           "peers published",
           SERVICE,
           "  clusterIP: None\n",
           "  clusterIP: None\n  publishNotReadyAddresses: true\n",
           "KK5001"),
-      new Mend("dereferenced symlinks", STATEFUL_SET, "cp -r /", "cp -rL /", "KK8006"),
-      new Mend(
+      new DefectFix("dereferenced symlinks", STATEFUL_SET, "cp -r /", "cp -rL /", "KK8006"),
+      new DefectFix(
           "a memory-backed emptyDir",
           STATEFUL_SET,
           "emptyDir: {}",
@@ -338,16 +338,16 @@ class SeedVariantsTest {
       pod("fsGroup", "      securityContext:\n        fsGroup: 1000\n", "KK6004"),
       pod("no service links", "      enableServiceLinks: false\n", "KK5004"),
       pod("no token", "      automountServiceAccountToken: false\n", "KK8010"),
-      new Mend(
+      new DefectFix(
           "minReadySeconds",
           STATEFUL_SET,
           "  replicas: 3\n",
           "  replicas: 3\n  minReadySeconds: 60\n",
           "KK7003"),
-      new Mend("no liveness", STATEFUL_SET, LIVENESS, "", "KK7001", "KK7002"),
-      new Mend("a startup probe", STATEFUL_SET, LIVENESS, LIVENESS + STARTUP, "KK7001"),
-      new Mend("unique ids", STATEFUL_SET, NODE_ID, ORDINAL, "KK2101", "KK3006"),
-      new Mend(
+      new DefectFix("no liveness", STATEFUL_SET, LIVENESS, "", "KK7001", "KK7002"),
+      new DefectFix("a startup probe", STATEFUL_SET, LIVENESS, LIVENESS + STARTUP, "KK7001"),
+      new DefectFix("unique ids", STATEFUL_SET, NODE_ID, ORDINAL, "KK2101", "KK3006"),
+      new DefectFix(
           "unique ids that match the voter list",
           List.of(
               STATEFUL_SET,
@@ -364,37 +364,37 @@ class SeedVariantsTest {
       // An empty host means the pod's own name, which the headless Service publishes.
       variable("KAFKA_ADVERTISED_LISTENERS", "PLAINTEXT://:9092", "", "KK4003", "KK5002"),
       variable("KAFKA_HEAP_OPTS", "-Xms1g -Xmx1g", "", "KK7010"),
-      new Mend(
+      new DefectFix(
           "roles in the file",
           CONFIG_MAP,
           "    listeners=",
           "    process.roles=broker,controller\n    listeners=",
           "KK3002"),
-      new Mend(
+      new DefectFix(
           "a security protocol map",
           CONFIG_MAP,
           "    log.dirs",
           "    listener.security.protocol.map=PLAINTEXT:PLAINTEXT,CONTROLLER:PLAINTEXT\n    log.dirs",
           "KK3005"),
-      new Mend(
+      new DefectFix(
           "bounded retention",
           CONFIG_MAP,
           "    num.partitions=3",
           "    log.retention.bytes=500000000\n    num.partitions=3",
           "KK6002"),
-      new Mend(
+      new DefectFix(
           "a log subdirectory",
           CONFIG_MAP,
           "log.dirs=/var/lib/kafka/data",
           "log.dirs=/var/lib/kafka/data/log",
           "KK6003"),
-      new Mend(
+      new DefectFix(
           "labels of the namespace",
           NAMESPACE,
           "  name: kafka",
           "  name: kafka\n  labels:\n    pod-security.kubernetes.io/enforce: baseline",
           "KK8011"),
-      new Mend("a budget", "budget.yaml", "", """
+      new DefectFix("a budget", "budget.yaml", "", """
           apiVersion: policy/v1
           kind: PodDisruptionBudget
           metadata:
@@ -406,7 +406,7 @@ class SeedVariantsTest {
               matchLabels:
                 app: kafka
           """, "KK7005"),
-      new Mend("a kustomization", "kustomization.yaml", "", """
+      new DefectFix("a kustomization", "kustomization.yaml", "", """
           apiVersion: kustomize.config.k8s.io/v1beta1
           kind: Kustomization
           resources:
@@ -416,7 +416,7 @@ class SeedVariantsTest {
           - kafka-service.yaml
           - kafka-statefulset.yaml
           """, "KK9005"),
-      new Mend("a policy", "policy.yaml", "", """
+      new DefectFix("a policy", "policy.yaml", "", """
           apiVersion: networking.k8s.io/v1
           kind: NetworkPolicy
           metadata:
@@ -439,11 +439,11 @@ class SeedVariantsTest {
           """, "KK5005"));
 
   @TestFactory
-  Stream<DynamicTest> mended() {
-    return MENDS.stream().map(mend -> dynamicTest(mend.name(), () -> check(mend)));
+  Stream<DynamicTest> fixingDefectRemovesItsFindings() {
+    return FIXES.stream().map(mend -> dynamicTest(mend.name(), () -> check(mend)));
   }
 
-  private static void check(Mend mend) throws IOException {
+  private static void check(DefectFix mend) throws IOException {
     List<String> before = found(seed());
     List<String> after = found(mend.texts());
     List<String> gone = new ArrayList<>(before);
@@ -451,7 +451,7 @@ class SeedVariantsTest {
     List<String> come = new ArrayList<>(after);
     before.forEach(come::remove);
     assertEquals(
-        mend.gone() + " " + mend.come(),
+        mend.gone() + " " + mend.added(),
         gone.stream().map(finding -> finding.substring(0, 6)).toList()
             + " "
             + come.stream()

@@ -70,7 +70,7 @@ class HostNamesTest {
       spec: {clusterIP: None, selector: {app: registry}}
       """;
 
-  private static final ManifestModel BUNDLE = Observed.yaml(ONE_NAME);
+  private static final ManifestModel BUNDLE = TestModels.yaml(ONE_NAME);
 
   private static String shown(ResolvedHost host) {
     return host.kind()
@@ -123,7 +123,7 @@ class HostNamesTest {
     "0.0.0.0, WILDCARD",
     "::, WILDCARD"
   })
-  void podsOfTheNamespace(String host, String expected) {
+  void resolvesHostsFromSameNamespace(String host, String expected) {
     assertEquals(expected, shown(BUNDLE.dns().resolve(host, "kafka")));
   }
 
@@ -137,7 +137,7 @@ class HostNamesTest {
     "kafka-1.kafka.kafka, POD kafka-1",
     "kafka, OTHER_NAMESPACE kafka/kafka"
   })
-  void podsOfAnotherNamespace(String host, String expected) {
+  void resolvesHostsFromOtherNamespace(String host, String expected) {
     assertEquals(expected, shown(BUNDLE.dns().resolve(host, "tools")));
   }
 
@@ -150,7 +150,7 @@ class HostNamesTest {
     "kafka-1.kafka.kafka.svc.cluster.local, HOSTS_FILE kafka-1",
     "kafka-1.kafka, POD kafka-1"
   })
-  void podThatKnowsNamesOfItsOwn(String host, String expected) {
+  void resolvesOwnNamesAndAliasesFromHostsFile(String host, String expected) {
     PodIdentity second = BUNDLE.nodes().get(1).pod();
     assertEquals(expected, shown(BUNDLE.dns().resolve(host, second)));
   }
@@ -166,15 +166,15 @@ class HostNamesTest {
     "registries.tools, 9092, ",
     "away, 9092, "
   })
-  void portOfThePodsBehindAService(String host, int port, Integer expected) {
+  void mapsServicePortToPodPort(String host, int port, Integer expected) {
     Workload brokers = BUNDLE.kafkaWorkloads().get(0);
     assertEquals(
         Optional.ofNullable(expected), BUNDLE.dns().resolve(host, "kafka").portOf(brokers, port));
   }
 
   @Test
-  void bundleWithoutNamespaceTakesNoLocalDomainForOne() {
-    ManifestModel bundle = Observed.yaml(ONE_NAME.replaceAll(", namespace: [a-z]+", ""));
+  void doesNotMistakeLocalDomainForNamespace() {
+    ManifestModel bundle = TestModels.yaml(ONE_NAME.replaceAll(", namespace: [a-z]+", ""));
     assertEquals("POD kafka-1", shown(bundle.dns().resolve("kafka-1.kafka", "")));
     assertEquals("POD kafka-1", shown(bundle.dns().resolve("kafka-1.kafka.prod.svc", "")));
     assertEquals("SERVICE bootstrap", shown(bundle.dns().resolve("bootstrap.prod.svc", "")));
@@ -183,10 +183,10 @@ class HostNamesTest {
   }
 
   @Test
-  void domainIsThatOfTheBundle() {
+  void infersClusterDomainFromManifests() {
     String text = ONE_NAME + "---\nkind: ConfigMap\napiVersion: v1\nmetadata: {name: clients}\n"
         + "data: {servers: 'kafka.kafka.svc.k8s.example.org:9092'}\n";
-    ManifestModel bundle = Observed.yaml(text);
+    ManifestModel bundle = TestModels.yaml(text);
     assertEquals(
         "kafka-1.kafka.kafka.svc.k8s.example.org",
         bundle.dns().fullName(bundle.nodes().get(1).pod()));
@@ -214,7 +214,7 @@ class HostNamesTest {
     "1.2.3.4.5, NAME",
     "localhost.example.com, NAME"
   })
-  void spellings(String host, HostForm expected) {
+  void classifiesHostsBySyntax(String host, HostForm expected) {
     assertEquals(expected, HostForm.of(host));
   }
 }

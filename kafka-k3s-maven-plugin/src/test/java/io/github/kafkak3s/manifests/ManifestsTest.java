@@ -47,7 +47,7 @@ class ManifestsTest {
   }
 
   @Test
-  void whatOnlyLooksLikeAReportIsJudged() throws IOException {
+  void readsFilesThatOnlyResembleReports() throws IOException {
     write("a/gl-code-quality-report.json", "{}");
     write("a/lint.json", "{\"apiVersion\": \"kafka-k3s/v1\"}");
     write("run/kafka-k3s.mark", "");
@@ -58,7 +58,7 @@ class ManifestsTest {
   }
 
   @Test
-  void eachDirectoryIsABundle() throws IOException {
+  void treatsEachDirectoryAsOneBundle() throws IOException {
     write("a/ns.yaml", NAMESPACE);
     write("b/c/ns.yml", NAMESPACE);
     write(
@@ -78,7 +78,7 @@ class ManifestsTest {
   }
 
   @Test
-  void whatThisPluginHasWrittenIsNoManifest() throws IOException {
+  void skipsPluginOutputDirectory() throws IOException {
     write("ns.yaml", NAMESPACE);
     write("target/kafka-k3s/lint.json", "{}");
     write("orders/target/kafka-k3s/local/pods/orders-0/x.yaml", "no manifest");
@@ -89,7 +89,7 @@ class ManifestsTest {
   }
 
   @Test
-  void whatAKustomizationTakesInIsOneBundle() throws IOException {
+  void groupsKustomizationResourcesIntoOneBundle() throws IOException {
     write("kustomization.yaml", "resources: [ns.yaml, base, ../work/more/b.yaml]\n");
     write("ns.yaml", NAMESPACE);
     write("base/kustomization.yml", "resources:\n- ../deeper/\n");
@@ -105,7 +105,7 @@ class ManifestsTest {
 
   /** Matches the behaviour of {@code kubectl apply -k overlays/dev}. */
   @Test
-  void anOverlayBringsItsBaseFromOutside() throws IOException {
+  void readsOverlayBaseOutsideScannedDirectory() throws IOException {
     write("base/kustomization.yaml", "resources: [ns.yaml, ../common]\n");
     write("base/ns.yaml", NAMESPACE);
     write("base/below/ns.yaml", NAMESPACE);
@@ -127,7 +127,7 @@ class ManifestsTest {
   }
 
   @Test
-  void overlaysShareTheirBaseAndPatchesAreNoObjects() throws IOException {
+  void sharesBaseBetweenOverlaysAndExcludesPatches() throws IOException {
     write("base/kustomization.yaml", "resources: [ns.yaml]\n");
     write("base/ns.yaml", NAMESPACE);
     write("dev/kustomization.yaml", "resources: [../base]\npatches: [{path: p.yaml}]\n");
@@ -145,14 +145,14 @@ class ManifestsTest {
   }
 
   @Test
-  void aRingOfKustomizationsEnds() throws IOException {
+  void terminatesOnCyclicKustomizations() throws IOException {
     write("a/kustomization.yaml", "resources: [../b]\n");
     write("b/kustomization.yaml", "resources: [../a]\n");
     assertEquals(1, read().size());
   }
 
   @Test
-  void listsAreTakenApart() throws IOException {
+  void flattensListObjects() throws IOException {
     write(
         "all.yaml",
         "apiVersion: v1\nkind: List\nitems:\n- {apiVersion: v1, kind: Service, metadata: {name: a}}\n"
@@ -165,7 +165,7 @@ class ManifestsTest {
   }
 
   @Test
-  void whatCannotBeReadIsAFinding() throws IOException {
+  void reportsUnreadableFiles() throws IOException {
     write("a.yaml", "a: [\n");
     write("b.yaml", "kind: A\napiVersion: v1\nkind: B\n");
     Files.write(root.resolve("c.yaml"), new byte[] {(byte) 0xFF, (byte) 0xFE, 0, 0});
@@ -183,7 +183,7 @@ class ManifestsTest {
   }
 
   @Test
-  void anAbsentDirectoryIsAFinding() {
+  void reportsMissingDirectory() {
     assertEquals(List.of(), Manifests.read(root.resolve("nowhere"), "nowhere", findings));
     assertEquals(
         List.of("nowhere: error KK1008 not-a-manifest: the directory cannot be read: "
@@ -192,7 +192,7 @@ class ManifestsTest {
   }
 
   @Test
-  void aChartIsSaidToBeOne() throws IOException {
+  void reportsHelmChartAsNotAnalyzed() throws IOException {
     write("chart/Chart.yaml", "apiVersion: v2\nname: x\n");
     write("chart/templates/a.yaml", "a: {{ .Values.a }}\n");
     assertEquals(List.of(), read());
@@ -204,7 +204,7 @@ class ManifestsTest {
   }
 
   @Test
-  void oneFileIsABundle() throws IOException {
+  void readsSingleFileAsBundle() throws IOException {
     write("a.yaml", NAMESPACE);
     List<ManifestSet> sets = Manifests.read(root.resolve("a.yaml"), "k8s/a.yaml", findings);
     assertEquals("k8s", sets.get(0).directory());

@@ -24,11 +24,11 @@ import org.junit.jupiter.api.Test;
 
 /** Tests the model of the five hand-written example manifests in {@code lint/seed}. */
 class SeedTest {
-  private final ManifestModel seed = Observed.directory("lint/seed/manifests");
+  private final ManifestModel seed = TestModels.directory("lint/seed/manifests");
   private final List<KafkaNode> nodes = seed.nodes();
 
   @Test
-  void isOneClusterOfThreePods() {
+  void findsOneClusterWithThreePods() {
     assertEquals(1, seed.clusters().size());
     assertEquals(
         List.of("kafka-0", "kafka-1", "kafka-2"),
@@ -41,14 +41,14 @@ class SeedTest {
   void everyPodHasTheSameId() {
     for (KafkaNode node : nodes) {
       assertEquals(Optional.of(1), node.nodeId());
-      assertEquals("kafka-statefulset.yaml:44", at(node.idFact().orElseThrow().givenAt()));
-      assertEquals("kafka-statefulset.yaml:45", at(node.idFact().orElseThrow().valuePlace()));
+      assertEquals("kafka-statefulset.yaml:44", at(node.idOption().orElseThrow().givenAt()));
+      assertEquals("kafka-statefulset.yaml:45", at(node.idOption().orElseThrow().valuePlace()));
     }
     assertEquals(Optional.of(Set.of(1)), seed.clusters().get(0).brokerIds());
   }
 
   @Test
-  void votersAreThoseOfTheEnvironment() {
+  void readsVotersFromEnvironment() {
     Voters voters = seed.clusters().get(0).voters().orElseThrow();
     assertEquals(
         List.of(
@@ -56,19 +56,19 @@ class SeedTest {
             new Voter(2, "kafka-1.kafka", 9093),
             new Voter(3, "kafka-2.kafka", 9093)),
         voters.voters());
-    assertEquals("kafka-statefulset.yaml:46", at(voters.fact().givenAt()));
-    assertEquals("kafka-statefulset.yaml:47", at(voters.fact().valuePlace()));
+    assertEquals("kafka-statefulset.yaml:46", at(voters.option().givenAt()));
+    assertEquals("kafka-statefulset.yaml:47", at(voters.option().valuePlace()));
   }
 
   @Test
-  void rolesAreReadFromVotersAndListeners() {
+  void infersRolesFromVotersAndListeners() {
     for (KafkaNode node : nodes) {
       assertEquals(Set.of(Role.BROKER, Role.CONTROLLER), node.roles());
     }
   }
 
   @Test
-  void nothingReadsTheMountedFile() {
+  void detectsUnreadPropertiesFile() {
     KafkaNode node = nodes.get(0);
     assertEquals(KafkaStart.By.IMAGE, node.start().by());
     assertEquals(Optional.empty(), node.readFile());
@@ -87,7 +87,7 @@ class SeedTest {
   }
 
   @Test
-  void declaredAndEffectiveDiffer() {
+  void declaredConfigDiffersFromEffectiveConfig() {
     KafkaNode node = nodes.get(2);
     assertTrue(node.declared().complete());
     assertEquals(Optional.of("3"), node.declared().value("default.replication.factor"));
@@ -107,23 +107,23 @@ class SeedTest {
   }
 
   @Test
-  void dataLiesAtTheRootOfAClaim() {
+  void logDirectoryIsAtVolumeRoot() {
     LogDirectory data = nodes.get(0).logDirectories().get(0);
     assertEquals("/var/lib/kafka/data", data.path());
     assertEquals(LogDirectory.Kind.CLAIM_TEMPLATE, data.kind());
     assertTrue(data.isVolumeRoot());
     assertEquals(Optional.empty(), data.storageClass());
     assertEquals("10Gi", data.size().orElseThrow().canonical());
-    assertEquals("kafka-configmap.yaml:14", at(data.fact().keyPlace()));
+    assertEquals("kafka-configmap.yaml:14", at(data.option().keyPlace()));
   }
 
   @Test
-  void nothingFormats() {
+  void detectsMissingFormatStep() {
     assertEquals(FormatCommand.By.NOTHING, nodes.get(0).format().by());
   }
 
   @Test
-  void listenersHaveTheirProtocols() {
+  void readsListenersAndSecurityProtocols() {
     List<NodeListener> listeners = nodes.get(0).listeners();
     assertEquals(
         List.of("PLAINTEXT", "CONTROLLER"),
@@ -134,7 +134,7 @@ class SeedTest {
   }
 
   @Test
-  void oneHeadlessServiceLeadsToIt() {
+  void podsAreSelectedByOneHeadlessService() {
     List<Service> services = seed.servicesOf(nodes.get(0).workload());
     assertEquals(1, services.size());
     assertTrue(services.get(0).isHeadless());

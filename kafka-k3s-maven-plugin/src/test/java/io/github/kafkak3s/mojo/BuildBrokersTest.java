@@ -25,11 +25,11 @@ class BuildBrokersTest {
   private void keep(BuildBrokers kept, String subject) {
     MavenSession session = new MavenSession(null, null, new DefaultMavenExecutionRequest(), null);
     BuildModule module = new BuildModule(new SystemStreamLog(), session, new MavenProject(), null);
-    kept.keep(closed::incrementAndGet, subject, module);
+    kept.register(closed::incrementAndGet, subject, module);
   }
 
   @Test
-  void secondStartOfTheSameKeepsThem() throws Exception {
+  void secondStartOfSameClusterReusesBrokers() throws Exception {
     assertFalse(kept.areRunning("kafka.yaml"));
     keep(kept, "kafka.yaml");
     assertTrue(kept.areRunning("kafka.yaml"));
@@ -40,7 +40,7 @@ class BuildBrokersTest {
   }
 
   @Test
-  void secondStartOfAnotherClusterIsNotTakenForTheFirst() {
+  void secondStartOfDifferentClusterFails() {
     keep(kept, "kafka.yaml");
     String message = assertThrows(
             MojoFailureException.class, () -> kept.areRunning("kafka.yaml, environment dev"))
@@ -53,7 +53,7 @@ class BuildBrokersTest {
   }
 
   @Test
-  void executionsOfOneModuleHaveTheirOwn() throws Exception {
+  void tracksBrokersPerExecution() throws Exception {
     BuildBrokers other = new BuildBrokers(context, "billing");
     keep(kept, "kafka.yaml");
     assertFalse(other.areRunning("billing.yaml"));

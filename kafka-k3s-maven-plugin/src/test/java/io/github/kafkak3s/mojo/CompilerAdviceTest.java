@@ -30,7 +30,7 @@ class CompilerAdviceTest {
   private static final Pattern BUDGET = Pattern.compile("podDisruptionBudget: (\\w+)");
 
   @TestFactory
-  Stream<DynamicTest> everyProposedBudgetPasses() throws IOException {
+  Stream<DynamicTest> suggestedDisruptionBudgetsCauseNoNewErrors() throws IOException {
     Map<String, String> proposals = new LinkedHashMap<>();
     for (Path directory : CaseFiles.cases("bad-input")) {
       Path expected = directory.resolve("expected.txt");
@@ -57,7 +57,7 @@ class CompilerAdviceTest {
     Path directory = Path.of("target").toAbsolutePath();
     LintOptions options =
         LintOptions.withoutReports(Optional.empty(), Optional.empty(), Optional.empty());
-    return FixTask.judge(
+    return FixTask.linter(
             new ProjectPaths(directory, directory),
             options,
             directory.resolve("kafka.yaml"),

@@ -36,7 +36,7 @@ class DescriptorTest {
   private static final Pattern GROUPED = Pattern.compile("^(rehearse|local|forward)([A-Z])");
 
   /** The properties that Maven and Failsafe use to skip tests. */
-  private static final Map<String, String> FOREIGN =
+  private static final Map<String, String> STANDARD_SKIP_PROPERTIES =
       Map.of("skipTests", "skipTests", "skipITs", "skipITs", "mavenTestSkip", "maven.test.skip");
 
   @BeforeAll
@@ -51,7 +51,7 @@ class DescriptorTest {
   }
 
   @Test
-  void everyGoalRunsInParallelAndResolvesNoDependencies() {
+  void allGoalsAreThreadSafeAndResolveNoDependencies() {
     assertTrue(GOALS.size() >= 4, GOALS.keySet().toString());
     GOALS.forEach((name, goal) -> {
       assertTrue(goal.isThreadSafe(), name);
@@ -62,13 +62,13 @@ class DescriptorTest {
 
   /** Installing the jar by itself does not install a parent POM. */
   @Test
-  void theJarCanBeInstalledByItself() throws Exception {
+  void pluginPomHasNoParent() throws Exception {
     String pom = Files.readString(CaseFiles.repository().resolve("kafka-k3s-maven-plugin/pom.xml"));
     assertFalse(pom.contains("<parent>"));
   }
 
   @Test
-  void goalsOfABuildHaveAPhase() {
+  void lifecycleGoalsHaveDefaultPhases() {
     Map<String, String> phases = new TreeMap<>();
     GOALS.forEach((name, goal) -> {
       if (goal.getPhase() != null) {
@@ -97,7 +97,7 @@ class DescriptorTest {
 
   /** Eclipse shows an error marker for a bound goal that is missing from the lifecycle mapping. */
   @Test
-  void eclipseKnowsEveryGoal() throws Exception {
+  void m2eMappingListsEveryGoal() throws Exception {
     Set<String> known = new TreeSet<>();
     try (InputStream in =
         DescriptorTest.class.getResourceAsStream("/META-INF/m2e/lifecycle-mapping-metadata.xml")) {
@@ -113,7 +113,7 @@ class DescriptorTest {
   }
 
   @Test
-  void everyGoalAndParameterIsDescribedAndNamedLikeItsProperty() {
+  void parametersAreDocumentedAndMatchPropertyNames() {
     GOALS.forEach((name, goal) -> {
       assertFalse(goal.getDescription().isBlank(), name);
       if (!name.equals("help")) {
@@ -164,8 +164,8 @@ class DescriptorTest {
   }
 
   private static String property(String goal, String name) {
-    if (FOREIGN.containsKey(name)) {
-      return FOREIGN.get(name);
+    if (STANDARD_SKIP_PROPERTIES.containsKey(name)) {
+      return STANDARD_SKIP_PROPERTIES.get(name);
     }
     // Frequently typed properties have no prefix.
     if (goal.equals("explain") && List.of("rule", "page", "pod").contains(name)) {

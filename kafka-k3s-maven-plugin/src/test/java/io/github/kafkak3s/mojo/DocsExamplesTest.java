@@ -54,7 +54,7 @@ class DocsExamplesTest {
   private Path directory;
 
   @TestFactory
-  Stream<DynamicTest> examples() throws IOException {
+  Stream<DynamicTest> generateAcceptsEveryExample() throws IOException {
     List<DynamicTest> tests = new ArrayList<>();
     try (Stream<Path> pages = Files.list(ROOT.resolve("docs"))) {
       for (Path page : Stream.concat(pages.sorted(), Stream.of(ROOT.resolve("README.md")))
@@ -66,10 +66,10 @@ class DocsExamplesTest {
           long line = text.substring(0, example.start()).lines().count() + 1;
           String fragment = example.group(1);
           tests.add(dynamicTest(page.getFileName() + ":" + line, () -> {
-            Map<String, String> files = PageFiles.ofCompanions();
+            Map<String, String> files = PageFiles.ofEcosystemTools();
             files.putAll(PageFiles.of(page));
             CaseFiles.replace(directory, files);
-            check(whole(fragment));
+            check(toCompleteFile(fragment));
           }));
         }
       }
@@ -89,9 +89,9 @@ class DocsExamplesTest {
     "connect, drop: [ALL], drop: [], KK8009",
     "registry, runAsNonRoot: true, runAsNonRoot: false, KK8009"
   })
-  void findsMistakesInProgramsBesideKafka(String name, String right, String wrong, String rule)
+  void reportsErrorsInEcosystemToolExamples(String name, String right, String wrong, String rule)
       throws IOException {
-    Map<String, String> files = PageFiles.ofCompanions();
+    Map<String, String> files = PageFiles.ofEcosystemTools();
     files.computeIfPresent("apps/" + name + ".yaml", (file, text) -> text.replace(right, wrong));
     CaseFiles.replace(directory, files);
     LintReport report = lint(files.get("kafka.yaml"), new Findings(), ListedRule.all());
@@ -102,8 +102,8 @@ class DocsExamplesTest {
 
   /** Ignores infos: they suggest pinning image digests, which readers must choose themselves. */
   @Test
-  void programsBesideKafkaHaveNoFinding() throws IOException {
-    Map<String, String> files = PageFiles.ofCompanions();
+  void ecosystemToolExamplesHaveNoWarningsOrErrors() throws IOException {
+    Map<String, String> files = PageFiles.ofEcosystemTools();
     assertTrue(files.size() > 4, files.keySet()::toString);
     CaseFiles.replace(directory, files);
     Findings findings = new Findings();
@@ -118,7 +118,7 @@ class DocsExamplesTest {
 
   private void check(String text) throws IOException {
     Findings findings = new Findings();
-    LintReport report = lint(text, findings, ListedRule.refusing());
+    LintReport report = lint(text, findings, ListedRule.errorRules());
     assertEquals(0, findings.errorCount(), () -> text + findings.sorted());
     assertEquals(List.of(), report.errors().findings(), text);
   }
@@ -128,12 +128,12 @@ class DocsExamplesTest {
     Path file = Files.writeString(directory.resolve("kafka.yaml"), text);
     Compilation compilation = KafkaCompiler.compile(directory, file, findings)
         .orElseThrow(() -> new AssertionError(text + findings.sorted()));
-    BundleLint lint = new BundleLint(LintOptions.OF_GENERATE, rules, Baseline.none(), false);
+    BundleLint lint = new BundleLint(LintOptions.FOR_GENERATE, rules, Baseline.none(), false);
     lint.lint("kafka.yaml", "deploy", compilation, Map.of());
     return lint.run().finishPart();
   }
 
-  private static String whole(String example) {
+  private static String toCompleteFile(String example) {
     if (example.startsWith("apiVersion:")) {
       return example;
     }

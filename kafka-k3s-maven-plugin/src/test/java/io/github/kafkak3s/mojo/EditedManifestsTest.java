@@ -49,7 +49,8 @@ class EditedManifestsTest {
           kustomization.yaml             | 'kind: Kustomization'  | 'kind: Kustomization\\nimages: [{name: apache/kafka, newTag: 4.3.2}]' | spec.version (kafka.yaml:5)
           more.yaml                      | 'size: small'          | 'size: large'          | more.yaml
           """)
-  void namesTheField(String file, String text, String edited, String field) throws Exception {
+  void reportsKafkaYamlFieldForEditedValue(String file, String text, String edited, String field)
+      throws Exception {
     Files.writeString(directory.resolve("kafka.yaml"), KAFKA_YAML);
     Files.writeString(
         directory.resolve("more.yaml"),

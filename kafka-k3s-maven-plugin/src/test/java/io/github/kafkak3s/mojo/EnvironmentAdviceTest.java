@@ -32,11 +32,11 @@ class EnvironmentAdviceTest {
   @TempDir
   private Path directory;
 
-  private Function<String, LintOutcome> judge() {
+  private Function<String, LintOutcome> linter() {
     LintOptions options =
         LintOptions.withoutReports(Optional.empty(), Optional.empty(), Optional.empty());
     ProjectPaths paths = new ProjectPaths(directory, directory);
-    return FixTask.judge(paths, options, directory.resolve("kafka.yaml"), "deploy");
+    return FixTask.linter(paths, options, directory.resolve("kafka.yaml"), "deploy");
   }
 
   private static String text(String config, String topic, String dev) {
@@ -44,7 +44,7 @@ class EnvironmentAdviceTest {
   }
 
   private String help(String id, String text) {
-    List<Finding> findings = judge().apply(text).findings();
+    List<Finding> findings = linter().apply(text).findings();
     return findings.stream()
         .filter(finding -> finding.rule().id().equals(id))
         .map(Finding::help)
@@ -53,7 +53,7 @@ class EnvironmentAdviceTest {
   }
 
   @Test
-  void replicasOfATopicAreLoweredForOneBrokerAlone() {
+  void advisesLowerReplicationOnlyInSingleBrokerEnvironment() {
     assertEquals(
         "change environments.dev.spec.topics.orders, since this line also counts for prod: write"
             + " replicationFactor: 1 or less",
@@ -68,7 +68,7 @@ class EnvironmentAdviceTest {
    * environments.
    */
   @Test
-  void optionsOfAllAreLoweredForOneBrokerAlone() {
+  void advisesOverridingSharedSettingsOnlyInSingleBrokerEnvironment() {
     String help = help(
         "KK3006",
         text("num.partitions: 3", "replicationFactor: 1", "nodePools: {kafka: {replicas: 1}}"));
@@ -76,7 +76,7 @@ class EnvironmentAdviceTest {
   }
 
   @Test
-  void whatIsWrongInEveryEnvironmentIsChangedInTheirLine() {
+  void advisesChangingSharedLineWhenAllEnvironmentsAreAffected() {
     assertEquals(
         "set it to false, the default: the partition stays offline until an in-sync replica is back",
         help(
@@ -88,7 +88,7 @@ class EnvironmentAdviceTest {
    * min.insync.replicas=3 blocks writes during a restart with three replicas, but not with four.
    */
   @Test
-  void noEditForOneEnvironmentChangesAnother() {
+  void fixDoesNotChangeOtherEnvironments() {
     String text = text("num.partitions: 3", "config: {retention.ms: 1000}", "lint: {}")
         .replace("min.insync.replicas: 2", "min.insync.replicas: 3")
         .replace(
@@ -97,6 +97,6 @@ class EnvironmentAdviceTest {
                 + " {kafka: {replicas: 5}}}}");
     String help = help("KK3501", text);
     assertTrue(help.startsWith("change environments.dev"), help);
-    assertEquals(text, new Fixes("kafka.yaml", judge()).fix(text).text());
+    assertEquals(text, new Fixes("kafka.yaml", linter()).fix(text).text());
   }
 }

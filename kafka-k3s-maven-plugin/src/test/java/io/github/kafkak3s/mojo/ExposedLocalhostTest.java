@@ -42,7 +42,7 @@ class ExposedLocalhostTest {
     "1, NodePort, 127.0.0.1, 31000, 31000 and 31001",
     "1, LoadBalancer, localhost, 9097, 9097 and 9098"
   })
-  void clientsForwardItsPorts(
+  void reportsPortsToForwardWhenHostIsLocalhost(
       int replicas, String type, String host, int port, String forwarded, @TempDir Path directory)
       throws IOException {
     assertEquals(
@@ -54,7 +54,7 @@ class ExposedLocalhostTest {
 
   @ParameterizedTest
   @CsvSource({"kafka-0-laptop", "kafka-bootstrap-laptop.kafka", "kafka-0.kafka.kafka.svc"})
-  void nameOfTheClusterIsNoneForExternalClients(String host, @TempDir Path directory)
+  void rejectsClusterInternalNameAsExternalHost(String host, @TempDir Path directory)
       throws IOException {
     assertEquals(
         List.of("error KK5017 Service kafka-0-laptop exposes the listener LAPTOP of kafka-0, which"

@@ -17,45 +17,45 @@ import org.junit.jupiter.api.Test;
  */
 class FailsafeFlagsTest {
   @Test
-  void failsafeSince36RunsInSpiteOfSkipTests() {
-    assertTrue(FailsafeFlags.ignoreSkipTests(with("3.6.0")));
-    assertTrue(FailsafeFlags.ignoreSkipTests(with("3.10.2")));
-    assertFalse(FailsafeFlags.ignoreSkipTests(with("3.5.4")));
-    assertFalse(FailsafeFlags.ignoreSkipTests(with("2.22.2")));
+  void failsafeSince36IgnoresSkipTests() {
+    assertTrue(FailsafeFlags.ignoresSkipTests(projectWithFailsafe("3.6.0")));
+    assertTrue(FailsafeFlags.ignoresSkipTests(projectWithFailsafe("3.10.2")));
+    assertFalse(FailsafeFlags.ignoresSkipTests(projectWithFailsafe("3.5.4")));
+    assertFalse(FailsafeFlags.ignoresSkipTests(projectWithFailsafe("2.22.2")));
   }
 
   @Test
-  void anUnknownFailsafeMayBeOne() {
-    assertTrue(FailsafeFlags.ignoreSkipTests(with(null)));
+  void assumesUnknownFailsafeVersionIgnoresSkipTests() {
+    assertTrue(FailsafeFlags.ignoresSkipTests(projectWithFailsafe(null)));
   }
 
   @Test
-  void withoutFailsafeSurefireIsObeyed() {
-    assertFalse(FailsafeFlags.ignoreSkipTests(new MavenProject(new Model())));
+  void honorsSkipTestsWithoutFailsafe() {
+    assertFalse(FailsafeFlags.ignoresSkipTests(new MavenProject(new Model())));
   }
 
   @Test
-  void argumentsOfPluginsAreDroppedByOthersInTheirPlace() throws Exception {
+  void detectsArgLineThatOmitsArgLineProperty() throws Exception {
     assertTrue(dropsArguments("<argLine>-Xmx512m</argLine>"));
     assertFalse(dropsArguments("<argLine>@{argLine} -Xmx512m</argLine>"));
     assertFalse(dropsArguments("<argLine>${argLine} -Xmx512m</argLine>"));
     assertFalse(dropsArguments("<forkCount>2</forkCount>"));
     assertFalse(dropsArguments("<argLine>-Xmx512m</argLine><systemPropertyVariables>"
         + "<kafka-k3s.bootstrapServers>x</kafka-k3s.bootstrapServers></systemPropertyVariables>"));
-    assertFalse(FailsafeFlags.dropArguments(with(null)));
-    assertFalse(FailsafeFlags.dropArguments(new MavenProject(new Model())));
+    assertFalse(FailsafeFlags.overridesArgLine(projectWithFailsafe(null)));
+    assertFalse(FailsafeFlags.overridesArgLine(new MavenProject(new Model())));
   }
 
   private static boolean dropsArguments(String configuration) throws Exception {
-    MavenProject project = with("3.6.0");
+    MavenProject project = projectWithFailsafe("3.6.0");
     PluginExecution execution = new PluginExecution();
     execution.setConfiguration(Xpp3DomBuilder.build(
         new StringReader("<configuration>" + configuration + "</configuration>")));
     project.getBuildPlugins().get(0).addExecution(execution);
-    return FailsafeFlags.dropArguments(project);
+    return FailsafeFlags.overridesArgLine(project);
   }
 
-  private static MavenProject with(String version) {
+  private static MavenProject projectWithFailsafe(String version) {
     Plugin failsafe = new Plugin();
     failsafe.setArtifactId("maven-failsafe-plugin");
     failsafe.setVersion(version);

@@ -30,20 +30,20 @@ import org.junit.jupiter.api.TestFactory;
  * which the fixed findings no longer occur. Cases named {@code nothing-…} must stay unchanged.
  */
 class FixCasesTest {
-  private static Function<String, LintOutcome> judge(Path directory) {
+  private static Function<String, LintOutcome> linter(Path directory) {
     Path file = directory.resolve("kafka.yaml").toAbsolutePath();
     ProjectPaths paths = new ProjectPaths(file.getParent(), file.getParent());
     LintOptions options =
         LintOptions.withoutReports(Optional.empty(), Optional.empty(), Optional.empty());
-    return FixTask.judge(paths, options, file, "deploy");
+    return FixTask.linter(paths, options, file, "deploy");
   }
 
   private static Fixes.Fixed fix(Path directory, String text) {
-    return new Fixes("kafka.yaml", judge(directory)).fix(text);
+    return new Fixes("kafka.yaml", linter(directory)).fix(text);
   }
 
   @TestFactory
-  Stream<DynamicTest> fixesThisAndNothingElse() throws IOException {
+  Stream<DynamicTest> appliesOnlyExpectedFixes() throws IOException {
     return CaseFiles.cases("fix").stream()
         .map(directory -> dynamicTest(directory.getFileName().toString(), () -> check(directory)));
   }
@@ -57,7 +57,7 @@ class FixCasesTest {
       return;
     }
     Golden.check(directory.resolve("after.yaml"), fixed.text());
-    assertIsClean(judge(directory).apply(fixed.text()), fixed);
+    assertIsClean(linter(directory).apply(fixed.text()), fixed);
     assertEquals(fixed.text(), fix(directory, fixed.text()).text());
     String windows = before.replace("\n", "\r\n");
     assertEquals(fixed.text().replace("\n", "\r\n"), fix(directory, windows).text());
@@ -93,7 +93,7 @@ class FixCasesTest {
   }
 
   @TestFactory
-  Stream<DynamicTest> ourOwnExamplesNeedNoFix() throws IOException {
+  Stream<DynamicTest> goldenBundlesNeedNoFix() throws IOException {
     return CaseFiles.cases("bundles").stream()
         .map(directory -> dynamicTest(directory.getFileName().toString(), () -> {
           String text = Files.readString(directory.resolve("kafka.yaml"));

@@ -79,7 +79,8 @@ class ForwardedPortsTest {
   @Tag("slow")
   @ParameterizedTest
   @CsvSource({"smallest, 4.3.1", "secured, 4.3.1", "secured, 4.4.0"})
-  void aClientWritesToAllBrokersAlsoAfterARestart(String golden, String release) throws Exception {
+  void clientWritesToAllBrokersBeforeAndAfterRestart(String golden, String release)
+      throws Exception {
     Cluster cluster = cluster(golden);
     ManifestModel bundle = LocalBundles.golden(golden);
     try (LocalCluster local = LocalCluster.prepare(
@@ -88,7 +89,7 @@ class ForwardedPortsTest {
         LocalBundles.jars(release),
         new LocalSettings(
             directory.resolve("pods"), Addressing.OWN_ADDRESSES, Optional.empty(), false))) {
-      LocalBundles.serve(local);
+      LocalBundles.startAndAwaitReady(local);
       int port = freePorts();
       Path options = client(cluster, local, port);
       try (ForwardedPorts ports = forward(local, cluster, release, port)) {
@@ -108,7 +109,7 @@ class ForwardedPortsTest {
   }
 
   @Test
-  void anotherRunReplacesTheFilesOfTheClient() throws Exception {
+  void rerunOverwritesClientFiles() throws Exception {
     for (String servers : List.of("127.0.0.1:9092", "127.0.0.1:9192")) {
       ForwardedClient.of(cluster("smallest"), Optional.empty(), servers, name -> "")
           .write(directory);
@@ -119,7 +120,7 @@ class ForwardedPortsTest {
   }
 
   @Test
-  void saysWhyNoBrokerCanBeReached() throws Exception {
+  void reportsMissingKubectlAndPortInUse() throws Exception {
     Path none = Files.createFile(directory.resolve("tls.properties"));
     List<Path> classes = LocalBundles.jars("4.3.1").classPath();
     List<String> missing = List.of(directory.resolve("kubectl").toString());
@@ -161,7 +162,8 @@ class ForwardedPortsTest {
         .map(line -> "    " + line + "\n")
         .collect(Collectors.joining("", "kind: Secret\nstringData:\n  client.properties: |\n", ""));
     String servers = "127.0.0.1:" + port;
-    Optional<String> user = cluster.security().map(each -> each.present().get(0).name());
+    Optional<String> user =
+        cluster.security().map(each -> each.presentUsers().get(0).name());
     ForwardedClient.of(cluster, user, servers, name -> secret).write(directory.resolve("client"));
     return directory.resolve("client/client.properties");
   }

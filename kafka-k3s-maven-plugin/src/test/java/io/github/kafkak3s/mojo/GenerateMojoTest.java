@@ -61,7 +61,7 @@ class GenerateMojoTest {
   @Test
   @InjectMojo(goal = "generate", pom = "pom.xml")
   @MojoParameter(name = "skipLint", value = "true")
-  void newSecretsMustFitThoseOfTheCluster(GenerateMojo generate) throws Exception {
+  void advisesFetchingSecretsWhenUserIsAdded(GenerateMojo generate) throws Exception {
     String secured =
         "10Gi}}\n  tls: {secret: a-tls}\n  authentication: scram-sha-512\n  users: {shop: {}, more: {}}\n#";
     generate(generate, "a", secured.replace(", more: {}", ""));
@@ -77,7 +77,7 @@ class GenerateMojoTest {
   @Test
   @InjectMojo(goal = "generate", pom = "pom.xml")
   @MojoParameter(name = "skipLint", value = "true")
-  void saysOnceThatANewClusterIsUnprotected(GenerateMojo generate) throws Exception {
+  void logsMissingAdmissionPolicyOnlyOnce(GenerateMojo generate) throws Exception {
     generate(generate, "a", "10Gi");
     generate(generate, "a", "10Gi");
     generate(generate, "a", "10Gi}}\n  topics: {orders: {partitions: 3}}\n#");
@@ -87,7 +87,7 @@ class GenerateMojoTest {
   @Test
   @InjectMojo(goal = "generate", pom = "pom.xml")
   @MojoParameter(name = "skipLint", value = "true")
-  void saysNothingOfAPolicyThatWasDecided(GenerateMojo generate) throws Exception {
+  void omitsAdmissionPolicyHintWhenFieldIsSet(GenerateMojo generate) throws Exception {
     generate(generate, "a", """
         10Gi}}
         environments:
@@ -102,12 +102,13 @@ class GenerateMojoTest {
   @Test
   @InjectMojo(goal = "generate", pom = "pom.xml")
   @MojoParameter(name = "skipLint", value = "true")
-  void aClusterThatWasNeverAppliedCanBeMadeAnew(GenerateMojo generate) throws Exception {
+  void suggestsRegeneratingUndeployedClusterOnBreakingChange(GenerateMojo generate)
+      throws Exception {
     generate(generate, "shop", "10Gi");
     String message = assertThrows(
             MojoFailureException.class, () -> generate(generate, "shop", "50Gi"))
         .getMessage();
-    String bundle = generate.module().paths().shown(directory.resolve("deploy")) + "/shop";
+    String bundle = generate.module().paths().displayPath(directory.resolve("deploy")) + "/shop";
     assertTrue(
         message.endsWith("\nIf " + bundle
             + " was never applied to a cluster, restore the last applied version from Git,"
@@ -118,12 +119,12 @@ class GenerateMojoTest {
   @Test
   @InjectMojo(goal = "generate", pom = "pom.xml")
   @MojoParameter(name = "skipLint", value = "true")
-  void theClusterOfAnotherFileIsNotCalledGone(GenerateMojo generate) throws Exception {
+  void warnsAboutDirectoryFromAnotherKafkaYaml(GenerateMojo generate) throws Exception {
     generate(generate, "dev", "10Gi");
     MojoExtension.setVariableValueToObject(generate, "accept", Set.of("KK9505"));
     generate(generate, "prod", "50Gi");
     verify(log)
-        .warn(startsWith(generate.module().paths().shown(directory.resolve("deploy"))
+        .warn(startsWith(generate.module().paths().displayPath(directory.resolve("deploy"))
             + "/dev belongs to no cluster or environment of this kafka.yaml: delete it, or"));
   }
 }

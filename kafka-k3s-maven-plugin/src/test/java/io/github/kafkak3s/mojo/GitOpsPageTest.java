@@ -55,7 +55,7 @@ class GitOpsPageTest {
   }
 
   @Test
-  void everyClusterHasItsObjects() {
+  void generatesObjectsForEachCluster() {
     List<YamlNode> objects = filled().stream().map(GitOpsPageTest::read).toList();
     assertEquals(
         List.of(
@@ -79,7 +79,7 @@ class GitOpsPageTest {
 
   /** Flux applies nothing from a bundle if it cannot decrypt one of its objects. */
   @Test
-  void encryptedSecretsNeedAKey() {
+  void addsDecryptionForSopsSecrets() {
     List<YamlNode> objects = filled().stream().map(GitOpsPageTest::read).toList();
     assertEquals("sops-age", objects.get(3).textAt("spec", "decryption", "secretRef", "name"));
     assertEquals("", objects.get(4).textAt("spec", "decryption", "provider"));
@@ -96,7 +96,7 @@ class GitOpsPageTest {
 
   /** The schemas are not part of this project. Without them, the test only parses the objects. */
   @Test
-  void fitTheSchemasOfArgoCdAndFlux() throws Exception {
+  void objectsMatchArgoCdAndFluxSchemas() throws Exception {
     Path folder = Path.of(System.getProperty("kafka-k3s.schemas", "no-folder-given"));
     for (String document : filled()) {
       YamlNode object = read(document);

@@ -33,7 +33,7 @@ class GoalsTest {
   @Test
   @InjectMojo(goal = "generate", pom = "pom.xml")
   @MojoParameter(name = "skip", value = "true")
-  void theCommonFlagSkips(GenerateMojo generate) throws Exception {
+  void globalSkipFlagSkipsGenerate(GenerateMojo generate) throws Exception {
     generate.execute();
     verify(log).info("Skipping generate: kafka-k3s.skip is set");
     verifyNoMoreInteractions(log);
@@ -41,7 +41,7 @@ class GoalsTest {
   }
 
   @Test
-  void theStepsOfARefusedChangeComeAfterIt() {
+  void headingDefersManualStepsOfRejectedChange() {
     assertEquals("Manual steps for deploy/kafka:", GenerateOutput.heading("deploy/kafka", true));
     String refused = GenerateOutput.heading("deploy/kafka", false);
     assertTrue(refused.startsWith("Nothing was written."), refused);
@@ -51,7 +51,7 @@ class GoalsTest {
   @Test
   @InjectMojo(goal = "check", pom = "pom.xml")
   @MojoParameter(name = "skipCheck", value = "true")
-  void theFlagOfAGoalSkips(CheckMojo check) throws Exception {
+  void checkHonorsSkipFlag(CheckMojo check) throws Exception {
     check.execute();
     verify(log).info("Skipping check: kafka-k3s.check.skip is set");
     verifyNoMoreInteractions(log);
@@ -60,7 +60,7 @@ class GoalsTest {
   @Test
   @InjectMojo(goal = "init", pom = "pom.xml")
   @MojoParameter(name = "skipInit", value = "true")
-  void initSkips(InitMojo init) throws Exception {
+  void initHonorsSkipFlag(InitMojo init) throws Exception {
     init.execute();
     verify(log).info("Skipping init: kafka-k3s.init.skip is set");
     verifyNoMoreInteractions(log);
@@ -69,7 +69,7 @@ class GoalsTest {
   @Test
   @InjectMojo(goal = "lint", pom = "pom.xml")
   @MojoParameter(name = "skipLint", value = "true")
-  void lintSkips(LintMojo lint) throws Exception {
+  void lintHonorsSkipFlag(LintMojo lint) throws Exception {
     lint.execute();
     verify(log).info("Skipping lint: kafka-k3s.lint.skip is set");
     verifyNoMoreInteractions(log);
@@ -78,7 +78,7 @@ class GoalsTest {
   @Test
   @InjectMojo(goal = "explain", pom = "pom.xml")
   @MojoParameter(name = "rule", value = "short-grace")
-  void explainPrintsThePageOfARule(ExplainMojo explain) throws Exception {
+  void explainPrintsRulePage(ExplainMojo explain) throws Exception {
     when(log.isInfoEnabled()).thenReturn(true);
     explain.execute();
     verify(log).info("# KK7004 short-grace");
@@ -88,7 +88,7 @@ class GoalsTest {
   @Test
   @InjectMojo(goal = "explain", pom = "pom.xml")
   @MojoParameter(name = "page", value = "replace-a-disk")
-  void explainPrintsAPageOfDocs(ExplainMojo explain) throws Exception {
+  void explainPrintsManualPage(ExplainMojo explain) throws Exception {
     when(log.isInfoEnabled()).thenReturn(true);
     explain.execute();
     verify(log).info("# Replace a lost disk or node");
@@ -97,7 +97,7 @@ class GoalsTest {
   @Test
   @InjectMojo(goal = "explain", pom = "pom.xml")
   @MojoParameter(name = "page", value = "replace-disks")
-  void explainSaysThatThereIsNoSuchPage(ExplainMojo explain) {
+  void explainFailsForUnknownPage(ExplainMojo explain) {
     MojoFailureException fault = assertThrows(MojoFailureException.class, explain::execute);
     assertEquals("there is no page docs/replace-disks.md", fault.getMessage());
   }
@@ -105,7 +105,7 @@ class GoalsTest {
   /** Users may not have the docs directory, so messages must offer an {@code explain} command. */
   @Test
   @InjectMojo(goal = "explain", pom = "pom.xml")
-  void pagesThatAMessageNamesHaveACommand(ExplainMojo explain) {
+  void buildsExplainCommandForPagesInMessage(ExplainMojo explain) {
     List<String> commands = explain
         .module()
         .explainPages(
@@ -119,7 +119,7 @@ class GoalsTest {
 
   @Test
   @InjectMojo(goal = "explain", pom = "pom.xml")
-  void explainAsksForARule(ExplainMojo explain) {
+  void explainFailsWithoutRule(ExplainMojo explain) {
     MojoFailureException fault = assertThrows(MojoFailureException.class, explain::execute);
     assertEquals("name the rule, by its id or its name: -Drule=KK3501", fault.getMessage());
   }
@@ -127,7 +127,7 @@ class GoalsTest {
   @Test
   @InjectMojo(goal = "lint", pom = "pom.xml")
   @MojoParameter(name = "updateBaseline", value = "true")
-  void baselineThatIsWrittenHasAName(LintMojo lint) {
+  void updateBaselineRequiresBaselineFile(LintMojo lint) {
     MojoFailureException fault = assertThrows(MojoFailureException.class, lint::execute);
     assertEquals(
         "kafka-k3s.updateBaseline: name the file to write with kafka-k3s.baseline",
@@ -137,7 +137,7 @@ class GoalsTest {
   @Test
   @InjectMojo(goal = "explain", pom = "pom.xml")
   @MojoParameter(name = "rule", value = "short-grase")
-  void explainNamesTheNearestRule(ExplainMojo explain) {
+  void explainSuggestsSimilarRuleName(ExplainMojo explain) {
     MojoFailureException fault = assertThrows(MojoFailureException.class, explain::execute);
     assertEquals(
         "no rule is named \"short-grase\"; did you mean \"short-grace\"?", fault.getMessage());
@@ -146,7 +146,7 @@ class GoalsTest {
   @Test
   @InjectMojo(goal = "start", pom = "pom.xml")
   @MojoParameter(name = "skipLocal", value = "true")
-  void startSkips(StartMojo start) throws Exception {
+  void startHonorsSkipFlag(StartMojo start) throws Exception {
     start.execute();
     verify(log).info("Skipping start: kafka-k3s.local.skip is set");
     verifyNoMoreInteractions(log);
@@ -155,7 +155,7 @@ class GoalsTest {
   @Test
   @InjectMojo(goal = "start", pom = "pom.xml")
   @MojoParameter(name = "skipITs", value = "true")
-  void startSkipsWithTheTests(StartMojo start) throws Exception {
+  void startIsSkippedWhenTestsAreSkipped(StartMojo start) throws Exception {
     start.execute();
     verify(log).info("Skipping start: tests are skipped");
     verifyNoMoreInteractions(log);
@@ -164,7 +164,7 @@ class GoalsTest {
   @Test
   @InjectMojo(goal = "stop", pom = "pom.xml")
   @MojoParameter(name = "skip", value = "true")
-  void stopSkips(StopMojo stop) throws Exception {
+  void stopHonorsSkipFlag(StopMojo stop) throws Exception {
     stop.execute();
     verify(log).info("Skipping stop: kafka-k3s.skip is set");
     verifyNoMoreInteractions(log);
@@ -173,7 +173,7 @@ class GoalsTest {
   @Test
   @InjectMojo(goal = "run", pom = "pom.xml")
   @MojoParameter(name = "skipLocal", value = "true")
-  void runSkips(RunMojo run) throws Exception {
+  void runHonorsSkipFlag(RunMojo run) throws Exception {
     run.execute();
     verify(log).info("Skipping run: kafka-k3s.local.skip is set");
     verifyNoMoreInteractions(log);
@@ -182,7 +182,7 @@ class GoalsTest {
   @Test
   @InjectMojo(goal = "rehearse", pom = "pom.xml")
   @MojoParameter(name = "skipRehearse", value = "true")
-  void rehearseSkips(RehearseMojo rehearse) throws Exception {
+  void rehearseHonorsSkipFlag(RehearseMojo rehearse) throws Exception {
     rehearse.execute();
     verify(log).info("Skipping rehearse: kafka-k3s.rehearse.skip is set");
     verifyNoMoreInteractions(log);
@@ -191,7 +191,7 @@ class GoalsTest {
   @Test
   @InjectMojo(goal = "rehearse", pom = "pom.xml")
   @MojoParameter(name = "rehearseDrill", value = "form, rol")
-  void rehearseNamesTheNearestStep(RehearseMojo rehearse) {
+  void rehearseSuggestsSimilarStepName(RehearseMojo rehearse) {
     MojoFailureException fault = assertThrows(MojoFailureException.class, rehearse::execute);
     assertEquals(
         "kafka-k3s.rehearse.drill: \"rol\" is not one of form, topics, roll, kill, limits, verify,"
@@ -202,7 +202,7 @@ class GoalsTest {
   @Test
   @InjectMojo(goal = "rehearse", pom = "pom.xml")
   @MojoParameter(name = "rehearseDrill", value = ",")
-  void rehearseWantsAStep(RehearseMojo rehearse) {
+  void rehearseRejectsEmptyStepList(RehearseMojo rehearse) {
     MojoFailureException fault = assertThrows(MojoFailureException.class, rehearse::execute);
     assertEquals(
         "kafka-k3s.rehearse.drill: \",\" is not one of form, topics, roll, kill, limits, verify,"
@@ -213,13 +213,13 @@ class GoalsTest {
   @Test
   @InjectMojo(goal = "rehearse", pom = "pom.xml")
   @MojoParameter(name = "rehearseHeap", value = "64")
-  void rehearseWantsAHeapLikeJavas(RehearseMojo rehearse) {
+  void rehearseRejectsHeapWithoutUnit(RehearseMojo rehearse) {
     MojoFailureException fault = assertThrows(MojoFailureException.class, rehearse::execute);
     assertEquals("kafka-k3s.rehearse.heap: \"64\" is not like 256m or 1g", fault.getMessage());
   }
 
   @Test
-  void firstPortMayHaveAHost() throws Exception {
+  void parsesLocalPortWithOptionalHost() throws Exception {
     assertEquals(Optional.of(new FixedPorts("127.0.0.1", 9092)), AbstractLocalMojo.ports("9092"));
     assertEquals(
         Optional.of(new FixedPorts("k3s.lan", 9092)), AbstractLocalMojo.ports("k3s.lan:9092"));
@@ -231,27 +231,27 @@ class GoalsTest {
     }
   }
 
-  private static String refusal(RehearseMojo rehearse) {
+  private static String failureMessage(RehearseMojo rehearse) {
     return assertThrows(MojoFailureException.class, rehearse::execute).getMessage();
   }
 
   @Test
   @InjectMojo(goal = "rehearse", pom = "pom.xml")
   @MojoParameter(name = "rehearseTimeout", value = "10m")
-  void rehearseWantsSeconds(RehearseMojo rehearse) {
+  void rehearseRejectsTimeoutWithUnit(RehearseMojo rehearse) {
     assertEquals(
         "kafka-k3s.rehearse.timeout: \"10m\" is not a whole number of seconds from 1 to 999999999,"
             + " like 600",
-        refusal(rehearse));
+        failureMessage(rehearse));
   }
 
   @Test
   @InjectMojo(goal = "rehearse", pom = "pom.xml")
   @MojoParameter(name = "rehearseTimeout", value = "-1")
-  void rehearseWantsATimeThatIsNotOverAtOnce(RehearseMojo rehearse) {
+  void rehearseRejectsNegativeTimeout(RehearseMojo rehearse) {
     assertEquals(
         "kafka-k3s.rehearse.timeout: \"-1\" is not a whole number of seconds from 1 to 999999999,"
             + " like 600",
-        refusal(rehearse));
+        failureMessage(rehearse));
   }
 }

@@ -79,7 +79,7 @@ class GrownClusterTest {
     return bundle.files();
   }
 
-  private List<String> refused(String text) throws IOException {
+  private List<String> rejectedRuleIds(String text) throws IOException {
     Findings findings = new Findings();
     Transitions.compare(
         CommittedBundles.of(project.resolve("deploy"), "deploy"),
@@ -98,7 +98,7 @@ class GrownClusterTest {
 
   @ParameterizedTest
   @ValueSource(strings = {"4.1.2", "4.3.1"})
-  void differsFromANewClusterAsTheCaseSays(String release) throws IOException {
+  void diffFromNewClusterMatchesGoldenFile(String release) throws IOException {
     Map<String, String> fresh = compile(yaml(release, 3)).bundles().get(0).files();
     commit(yaml(release, 1));
     Map<String, String> grown = commit(yaml(release, 3));
@@ -121,7 +121,7 @@ class GrownClusterTest {
   }
 
   /** Returns a kafka.yaml with dedicated controllers and brokers. */
-  private static String apart(int controllers, int brokers) {
+  private static String dedicatedRolesYaml(int controllers, int brokers) {
     String pools = "controllers: {roles: [controller], firstNodeId: 0, replicas: " + controllers
         + ", storage: {size: 1Gi}}\n    brokers: {roles: [broker], firstNodeId: 100, replicas: "
         + brokers + ", storage: {size: 10Gi}}";
@@ -134,34 +134,36 @@ class GrownClusterTest {
   }
 
   @Test
-  void controllersThatAreNoBrokersGrowToo() throws IOException {
-    assertSurvives(apart(1, 3), apart(3, 3));
+  void scalesUpDedicatedControllers() throws IOException {
+    assertSurvives(dedicatedRolesYaml(1, 3), dedicatedRolesYaml(3, 3));
   }
 
   /** Kafka before 4.1 has no share groups and cannot add controllers. */
   @Test
-  void brokersGrowWithEachRelease() throws IOException {
-    commit(apart(3, 1).replace("4.3.1", "3.9.2"));
-    String state =
-        commit(apart(3, 3).replace("4.3.1", "3.9.2")).get("kafka-provision-configmap.yaml");
+  void scalesUpBrokersOnKafka39() throws IOException {
+    commit(dedicatedRolesYaml(3, 1).replace("4.3.1", "3.9.2"));
+    String state = commit(dedicatedRolesYaml(3, 3).replace("4.3.1", "3.9.2"))
+        .get("kafka-provision-configmap.yaml");
     assertTrue(state.contains("\n    replicate * replicas=3\n"), state);
     assertFalse(state.contains("__share_group_state"), state);
   }
 
   @Test
-  void brokersThatAreNoControllersGrowToo() throws IOException {
-    assertSurvives(apart(3, 1).replace("bootstrap: false", "bootstrap: true"), apart(3, 3));
-    Map<String, String> grown = commit(apart(3, 3));
+  void scalesUpDedicatedBrokers() throws IOException {
+    assertSurvives(
+        dedicatedRolesYaml(3, 1).replace("bootstrap: false", "bootstrap: true"),
+        dedicatedRolesYaml(3, 3));
+    Map<String, String> grown = commit(dedicatedRolesYaml(3, 3));
     String state = grown.get("kafka-provision-configmap.yaml");
     assertTrue(state.contains("\n    replicate * replicas=3\n"), state);
     assertFalse(state.contains("\n    controller "), state);
-    assertEquals(grown, commit(apart(3, 3)));
+    assertEquals(grown, commit(dedicatedRolesYaml(3, 3)));
   }
 
   private void assertSurvives(String one, String three) throws IOException {
     commit(one);
     Compilation compilation = compile(three);
-    assertEquals(List.of(), refused(three));
+    assertEquals(List.of(), rejectedRuleIds(three));
     LintReport report = OwnOutputTest.lint(compilation, new Findings());
     assertEquals(
         List.of(),
@@ -180,7 +182,7 @@ class GrownClusterTest {
   }
 
   @Test
-  void staysAsItIsUntilKafkaYamlChanges() throws IOException {
+  void regeneratingAfterScaleUpChangesNothing() throws IOException {
     commit(yaml("4.3.1", 1));
     Map<String, String> grown = commit(yaml("4.3.1", 3));
     assertEquals(grown, commit(yaml("4.3.1", 3)));
@@ -190,20 +192,20 @@ class GrownClusterTest {
 
   /** Regenerating after a file was deleted by accident must only restore that file. */
   @Test
-  void aMissingConfigMapIsNoGrowth() throws IOException {
+  void missingConfigMapIsNotTreatedAsScaleUp() throws IOException {
     Map<String, String> all = commit(yaml("4.3.1", 1));
     Files.delete(project.resolve("deploy/kafka/kafka-configmap.yaml"));
     assertEquals(all, commit(yaml("4.3.1", 1)));
   }
 
   @Test
-  void losesNoVoterWithoutACommand() throws IOException {
+  void rejectsRemovingVoters() throws IOException {
     commit(yaml("4.3.1", 1));
     commit(yaml("4.3.1", 3));
-    assertEquals(List.of(), refused(yaml("4.3.1", 5)));
-    assertTrue(refused(yaml("4.3.1", 1)).contains("KK9504"));
+    assertEquals(List.of(), rejectedRuleIds(yaml("4.3.1", 5)));
+    assertTrue(rejectedRuleIds(yaml("4.3.1", 1)).contains("KK9504"));
     commit(yaml("4.3.1", 5));
-    assertTrue(refused(yaml("4.3.1", 3)).contains("KK9504"));
+    assertTrue(rejectedRuleIds(yaml("4.3.1", 3)).contains("KK9504"));
     LintReport smaller = OwnOutputTest.lint(compile(yaml("4.3.1", 1)), new Findings());
     assertEquals(
         0, smaller.counts().get(Severity.ERROR), () -> smaller.findings().toString());
@@ -211,7 +213,7 @@ class GrownClusterTest {
 
   /** A scale-up that was never applied, or was stopped early, leaves the quorum static. */
   @Test
-  void keepsItsListOfVotersWhereTheGrowthIsTakenBack() throws IOException {
+  void keepsStaticVotersWhenScaleUpIsReverted() throws IOException {
     commit(yaml("4.3.1", 1));
     commit(yaml("4.3.1", 3));
     String options = commit(yaml("4.3.1", 1)).get("kafka-configmap.yaml");

@@ -29,7 +29,7 @@ class GuaranteesTest {
   @TempDir
   private Path directory;
 
-  private List<String> said(String pools, String guarantees) throws IOException {
+  private List<String> guaranteeFindings(String pools, String guarantees) throws IOException {
     Path yaml = directory.resolve("kafka.yaml");
     Files.writeString(yaml, """
             apiVersion: kafka-k3s/v1
@@ -44,7 +44,7 @@ class GuaranteesTest {
     KafkaFile file = compilation.files().get(bundle.directory());
     LintRun run = new LintRun(ListedRule.all(), LocalDate.of(2026, 11, 24), Baseline.none(), false);
     ManifestSet set = ManifestSet.of(bundle, "deploy/kafka", findings);
-    Bundles.judge(
+    Bundles.lint(
         run,
         new LintInput(
             ManifestModel.of(set, LintContexts.of(file), new OptionCatalogues()), List.of()),
@@ -57,7 +57,7 @@ class GuaranteesTest {
   }
 
   @Test
-  void namesTheSmallestFailureAndWhatToChange() throws IOException {
+  void reportsSmallestFailureAndFix() throws IOException {
     assertEquals(
         List.of(
             "kafka.yaml:9:29: error KK3508 guarantee-broken: guarantees.writes.nodeFailures is 2,"
@@ -69,7 +69,7 @@ class GuaranteesTest {
                 + " kafka-0, kafka-1 and kafka-2 fail (default topics)"
                 + " | default topics: a partition has 3 replicas"
                 + " | raise the replication factor of default topics to 4, on as many brokers"),
-        said("""
+        guaranteeFindings("""
             bootstrap: false
             nodePools: {kafka: {replicas: 3, storage: {size: 10Gi}}}""", """
             writes:  {nodeFailures: 2}
@@ -79,8 +79,8 @@ class GuaranteesTest {
 
   /** Settings that the compiler derives follow the explicit settings for default topics. */
   @Test
-  void twoFailuresTakeFiveReplicasOfEveryTopic() throws IOException {
-    assertEquals(List.of(), said("""
+  void fiveReplicasSurviveTwoNodeFailures() throws IOException {
+    assertEquals(List.of(), guaranteeFindings("""
             config:
               default.replication.factor: 5
               min.insync.replicas: 3
@@ -93,8 +93,8 @@ class GuaranteesTest {
   }
 
   @Test
-  void isSilentWhereEachHolds() throws IOException {
-    assertEquals(List.of(), said("""
+  void reportsNothingWhenAllGuaranteesHold() throws IOException {
+    assertEquals(List.of(), guaranteeFindings("""
             nodePools:
               a: {replicas: 1, firstNodeId: 0, zone: a, storage: {size: 10Gi}}
               b: {replicas: 1, firstNodeId: 10, zone: b, storage: {size: 10Gi}}

@@ -64,7 +64,7 @@ class HostileManifestsTest {
 
   private static final String VOTER = "1@kafka-0.kafka:9093";
 
-  private final AnyLint anyLint = new AnyLint();
+  private final LintFuzzTarget anyLint = new LintFuzzTarget();
 
   HostileManifestsTest() throws IOException {}
 
@@ -77,7 +77,7 @@ class HostileManifestsTest {
         Files.write(file, text.getValue().getBytes(StandardCharsets.UTF_8));
       }
       return anyLint.lintManifests(
-          directory, LintContext.NONE.withNodes(LintContext.counted(3, 0)));
+          directory, LintContext.NONE.withNodes(LintContext.placeholderNodes(3, 0)));
     }
   }
 
@@ -92,7 +92,7 @@ class HostileManifestsTest {
   }
 
   @Test
-  void aliasesOfAliases() throws IOException {
+  void rejectsAliasBomb() throws IOException {
     String bomb = "a0: &a0 [x, x, x, x, x, x, x, x, x, x]\n"
         + repeated(
             12,
@@ -102,7 +102,7 @@ class HostileManifestsTest {
   }
 
   @Test
-  void mergesOfMerges() throws IOException {
+  void rejectsMergeKeyBomb() throws IOException {
     String bomb = "a0: &a0 {x0: 1}\n"
         + repeated(
             3_000,
@@ -111,33 +111,37 @@ class HostileManifestsTest {
   }
 
   @Test
-  void deepNesting() throws IOException {
+  void rejectsDeepNesting() throws IOException {
     assertEquals(List.of("a.yaml:1:257 KK1008"), found("[".repeat(1 << 20)));
   }
 
   @Test
-  void oneLongLine() throws IOException {
+  void rejectsOversizedFile() throws IOException {
     assertEquals(List.of("a.yaml KK1008"), found("a: " + "x".repeat(20_000_000)));
   }
 
   @Test
-  void aLineOfTheGreatestSize() throws IOException {
+  void handlesLineOfMaximumSize() throws IOException {
     assertEquals(List.of("a.yaml:1:1 KK1008"), found("a: " + "x".repeat((16 << 20) - 4) + "\n"));
   }
 
   @Test
-  void manySmallDocuments() throws IOException {
+  void scalesLinearlyWithManyDocuments() throws IOException {
     String document = "---\n{apiVersion: v1, kind: ConfigMap, metadata: {name: a%s}}\n";
-    assertEquals(List.of(), grown(1_000, size -> repeated(size, document::formatted)));
+    assertEquals(
+        List.of(),
+        lintAndAssertLinearAllocation(1_000, size -> repeated(size, document::formatted)));
   }
 
   @Test
-  void manyStrayDocuments() throws IOException {
-    assertEquals(List.of("a.yaml:2:1 KK1008"), grown(1_000, size -> "---\na: 1\n".repeat(size)));
+  void reportsManyNonManifestDocumentsOnce() throws IOException {
+    assertEquals(
+        List.of("a.yaml:2:1 KK1008"),
+        lintAndAssertLinearAllocation(1_000, size -> "---\na: 1\n".repeat(size)));
   }
 
   @Test
-  void replicasWithoutEnd() throws IOException {
+  void handlesHugeReplicaCount() throws IOException {
     for (String replicas : List.of("2147483647", "9".repeat(400))) {
       assertHas("KK2103", found(STATEFUL_SET.formatted(replicas, 1, VOTER)));
     }
@@ -146,7 +150,7 @@ class HostileManifestsTest {
   /** Each pod mounts and copies the files of all pods. The last pod has a duplicate node id. */
   @ParameterizedTest
   @ValueSource(strings = {".properties", ".conf.properties", ""})
-  void aFileForEachPod(String ending) throws IOException {
+  void scalesLinearlyWithOneFilePerPod(String ending) throws IOException {
     String pods = """
         apiVersion: apps/v1
         kind: StatefulSet
@@ -179,35 +183,38 @@ class HostileManifestsTest {
         + "    controller.quorum.bootstrap.servers=quorum:9093\n";
     assertHas(
         "KK2101",
-        grown(
+        lintAndAssertLinearAllocation(
             100,
             size -> pods.formatted(size, ending)
                 + repeated(size, i -> file.formatted(i, ending, i % (size - 1)))));
   }
 
   @Test
-  void aQuorumWithoutEnd() throws IOException {
+  void scalesLinearlyWithManyVoters() throws IOException {
     IntFunction<String> voters =
         size -> repeated(size, i -> i + "@kafka-" + i + ".kafka:9093,") + VOTER;
-    assertHas("KK2102", grown(1_000, size -> STATEFUL_SET.formatted(3, 1, voters.apply(size))));
+    assertHas(
+        "KK2102",
+        lintAndAssertLinearAllocation(
+            1_000, size -> STATEFUL_SET.formatted(3, 1, voters.apply(size))));
   }
 
   @Test
-  void manyContainers() throws IOException {
+  void scalesLinearlyWithManyContainers() throws IOException {
     String container = "        - {name: c%s, image: busybox, env: [{name: A, value: b}]}\n";
     assertHas(
         "KK9002",
-        grown(
+        lintAndAssertLinearAllocation(
             250,
             size -> STATEFUL_SET.formatted(3, 1, VOTER) + repeated(size, container::formatted)));
   }
 
   @Test
-  void manyWorkloads() throws IOException {
+  void scalesLinearlyWithManyWorkloads() throws IOException {
     IntFunction<String> workload =
         i -> STATEFUL_SET.formatted(3, i, VOTER).replace("name: kafka\n", "name: kafka" + i + "\n")
             + "---\n";
-    assertHas("KK2101", grown(15, size -> repeated(size, workload)));
+    assertHas("KK2101", lintAndAssertLinearAllocation(15, size -> repeated(size, workload)));
   }
 
   @ParameterizedTest
@@ -220,21 +227,24 @@ class HostileManifestsTest {
         "# kafka-k3s:ignore KK9999,a,b,c x\n",
         "kafka-k3s:ignore "
       })
-  void manySuppressions(String comment) throws IOException {
-    assertHas("KK1008", grown(500, size -> "kind: A #\n" + comment.repeat(size) + "\nb: 1\n"));
+  void scalesLinearlyWithManySuppressions(String comment) throws IOException {
+    assertHas(
+        "KK1008",
+        lintAndAssertLinearAllocation(
+            500, size -> "kind: A #\n" + comment.repeat(size) + "\nb: 1\n"));
   }
 
   @Test
-  void manyPasswords() throws IOException {
+  void scalesLinearlyWithManyPasswords() throws IOException {
     String configMap = "apiVersion: v1\nkind: ConfigMap\nmetadata: {name: kafka}\ndata:\n  a: |\n";
     assertHas(
         "KK8016",
-        grown(
+        lintAndAssertLinearAllocation(
             500, size -> configMap + repeated(size, i -> "    l" + i + ".password=Ab" + i + "\n")));
   }
 
   @Test
-  void kustomizationsInALoop() throws IOException {
+  void handlesCyclicKustomizations() throws IOException {
     LintReport report = lint(Map.of(
         "a/kustomization.yaml", "resources: [../b, .]\n",
         "b/kustomization.yaml", "resources: [../a, ../b, ../..]\n",
@@ -254,7 +264,7 @@ class HostileManifestsTest {
         "replacements:|- {source: {name: kafka, fieldPath: spec.serviceName}, targets: [{select: {}, fieldPaths: [spec.serviceName], options: {delimiter: x, index: 9}}]}",
         "patches:|- {target: {name: '(.*)*(.*)*(.*)*(.*)*(.*)*(.*)*(.*)*(.*)*(.*)*x'}, patch: '{kind: A, metadata: {name: a}}'}",
       })
-  void aKustomizationThatGrowsWithoutEndIsNotFollowed(String field) throws IOException {
+  void skipsKustomizationWithUnboundedExpansion(String field) throws IOException {
     String[] lines = field.split("\\|", 2);
     LintReport report = lint(Map.of(
         "a.yaml",
@@ -278,7 +288,8 @@ class HostileManifestsTest {
    * the larger input's findings. Allocated bytes are the same on every machine. The 1.5x margin
    * allows for collections that grow by doubling.
    */
-  private List<String> grown(int size, IntFunction<String> text) throws IOException {
+  private List<String> lintAndAssertLinearAllocation(int size, IntFunction<String> text)
+      throws IOException {
     String small = text.apply(size * TIMES);
     String large = text.apply(4 * size * TIMES);
     found(small);

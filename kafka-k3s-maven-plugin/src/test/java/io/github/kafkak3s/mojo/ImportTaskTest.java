@@ -39,7 +39,7 @@ import org.junit.jupiter.params.provider.CsvSource;
  */
 class ImportTaskTest {
   @TestFactory
-  Stream<DynamicTest> everyStyleBecomesAFileThatLints() throws IOException {
+  Stream<DynamicTest> importsEveryStyleWithoutLintErrors() throws IOException {
     List<Path> styles = new ArrayList<>(CaseFiles.cases("lint/foreign"));
     styles.addAll(CaseFiles.cases("import"));
     styles.add(CaseFiles.group("lint/seed").resolve("manifests"));
@@ -51,13 +51,13 @@ class ImportTaskTest {
     ProjectPaths paths = new ProjectPaths(style.getParent(), style.getParent());
     ImportTask task =
         new ImportTask(new SystemStreamLog(), paths, style.resolveSibling("kafka.yaml"));
-    ImportTask.Found found = task.read(style);
-    assertEquals(List.of(), found.faults());
+    ImportTask.ReadResult found = task.read(style);
+    assertEquals(List.of(), found.errors());
     for (ForeignCluster cluster : found.clusters()) {
       String suffix = found.clusters().size() == 1 ? "" : "-" + cluster.namespace();
       String text = task.text(cluster, style);
       Golden.check(CaseFiles.group("import").resolve(style.getFileName() + suffix + ".yaml"), text);
-      List<Finding> errors = task.judge().apply(text).stream()
+      List<Finding> errors = task.linter().apply(text).stream()
           .filter(finding -> finding.severity() == Severity.ERROR)
           .toList();
       assertEquals(List.of(), errors);
@@ -81,7 +81,7 @@ class ImportTaskTest {
         "mountPath: /var/lib/kafka}        | mountPath: /var/lib/kafka/data} | ''",
         "log.dirs=/var/lib/kafka/data      | log.dirs=/var/lib/kafka/logs\\n    metadata.log.dir=/tmp/m | directory of its own"
       })
-  void recordsAreTakenOverOnlyFromWhereTheyAre(
+  void reusesVolumesOnlyIfTheyHoldTheData(
       String written, String other, String reason, @TempDir Path directory)
       throws IOException, MojoFailureException {
     String manifests = Files.readString(
@@ -103,7 +103,7 @@ class ImportTaskTest {
     "registry.lan/platform/queue:3.9.0, /bitnami, kafka/data",
     "ghcr.io/acme/kafka:3.9.0-patched, /bitnami/kafka/data, ."
   })
-  void disksOfBitnamisImageAreReusedUnderAnyName(
+  void reusesBitnamiVolumesRegardlessOfImageName(
       String image, String mount, String logDir, @TempDir Path directory)
       throws IOException, MojoFailureException {
     String text = imported(
@@ -118,7 +118,7 @@ class ImportTaskTest {
   }
 
   @Test
-  void bothPrefixesOfAnOwnImageAreOptions(@TempDir Path directory) throws Exception {
+  void importsBothVariablePrefixesForCustomImage(@TempDir Path directory) throws Exception {
     String text = imported(
         Files.readString(CaseFiles.group("lint/bases").resolve("one-node.yaml"))
             .replace("apache/kafka", "registry.lan/kafka")
@@ -134,7 +134,7 @@ class ImportTaskTest {
   }
 
   @Test
-  void usersOfAnOpenClusterAreNamed(@TempDir Path directory) throws Exception {
+  void listsOmittedUsersWhenClusterHasNoAuthentication(@TempDir Path directory) throws Exception {
     String text = imported(
         Files.readString(CaseFiles.group("import").resolve("strimzi-plaintext/cluster.yaml"))
             .replace("    authorization: {type: simple}\n", ""),
@@ -145,7 +145,7 @@ class ImportTaskTest {
 
   @ParameterizedTest
   @CsvSource({"33, 33", "200, 200", "9092, 997"})
-  void manyReplicasChangeNothingElse(int written, int imported, @TempDir Path directory)
+  void largeReplicaCountDoesNotAffectOtherFields(int written, int imported, @TempDir Path directory)
       throws IOException, MojoFailureException {
     String pools = Files.readString(CaseFiles.group("import").resolve("strimzi-pools/kafka.yaml"))
         .replaceFirst("(?s)(replicas: 3.*?replicas: )3", "$1PODS");
@@ -189,7 +189,7 @@ class ImportTaskTest {
 
   /** Follows the suggested paths, for overlays of one base and for sibling files. */
   @Test
-  void clustersOfTheSameNameAreChosenByTheirPath(@TempDir Path directory) throws Exception {
+  void selectsClustersWithSameNameByPath(@TempDir Path directory) throws Exception {
     String cluster =
         Files.readString(CaseFiles.group("import").resolve("strimzi-certificates/kafka.yaml"));
     Path overlays = directory.resolve("overlays");
@@ -228,7 +228,7 @@ class ImportTaskTest {
   }
 
   @Test
-  void aNameThatNoClusterHasIsRefused() {
+  void rejectsUnknownClusterName() {
     MojoFailureException fault =
         assertThrows(MojoFailureException.class, () -> text("list", "kafka2"));
     assertEquals(
@@ -262,7 +262,7 @@ class ImportTaskTest {
    * parent.
    */
   @Test
-  void everyFieldOfStrimziIsCarriedOverOrNamed(@TempDir Path directory) throws IOException {
+  void everyStrimziFieldIsImportedOrListed(@TempDir Path directory) throws IOException {
     Pattern map = Pattern.compile("(\\w*)(: |- )\\{(?=.)");
     for (String name : List.of("strimzi-pools", "strimzi-permissions")) {
       StringBuilder source = new StringBuilder();

@@ -50,7 +50,7 @@ class KafkaJarsResolverTest {
 
   @ParameterizedTest
   @MethodSource("releases")
-  void findsWhatTheLabRuns(String version) throws Exception {
+  void resolvesSameJarsAsTestClasspath(String version) throws Exception {
     // The test classpath also has the jar for bin/kafka-*.sh, which brokers do not need.
     List<Path> jars = Classpath.of("kafka-" + version).jars().stream()
         .filter(jar -> !jar.endsWith("kafka-tools-" + version + ".jar"))
@@ -62,7 +62,7 @@ class KafkaJarsResolverTest {
   }
 
   @Test
-  void runsTheLastOneKnownOfTheLineWhereAPatchReleaseCannotBeHad() throws Exception {
+  void fallsBackToLatestKnownPatchRelease() throws Exception {
     List<String> said = new ArrayList<>();
     Log log = new SystemStreamLog() {
       @Override
@@ -78,7 +78,7 @@ class KafkaJarsResolverTest {
   }
 
   @Test
-  void saysWhatIsMissingAndWhatToDo(@TempDir Path empty) {
+  void reportsMissingArtifactWithoutCredentials(@TempDir Path empty) {
     RemoteRepository secret = new RemoteRepository.Builder(
             "ours", "default", "https://reader:hunter2@repo.example/maven")
         .build();
@@ -97,7 +97,7 @@ class KafkaJarsResolverTest {
   }
 
   @Test
-  void namesAJarThatKafkaNeeds() throws Exception {
+  void reportsMissingTransitiveDependency() throws Exception {
     List<Path> jars = Classpath.of("kafka-4.3.1").jars();
     Path jar = jars.get(1);
     Path repository = repositoryOf(jars);

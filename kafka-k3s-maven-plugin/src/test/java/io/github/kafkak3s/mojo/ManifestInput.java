@@ -18,7 +18,7 @@ import java.util.SortedMap;
  */
 record ManifestInput(
     SortedMap<String, byte[]> files,
-    LintContext intent,
+    LintContext context,
     LintSettings settings,
     int output,
     Optional<Choices> baseline) {}

@@ -123,10 +123,10 @@ final class ManifestInputs {
     LintContext none = LintContext.NONE;
     return switch (choices.below(4)) {
       case 0 -> none;
-      case 1 -> none.withNodes(LintContext.counted(1, 2));
+      case 1 -> none.withNodes(LintContext.placeholderNodes(1, 2));
       case 2 ->
         new LintContext(
-            Optional.of(LintContext.counted(choices.below(12), choices.below(4))),
+            Optional.of(LintContext.placeholderNodes(choices.below(12), choices.below(4))),
             Optional.of("1.35"),
             Optional.of("servicelb"),
             none.release(),
@@ -140,7 +140,7 @@ final class ManifestInputs {
             Optional.empty());
       default ->
         new LintContext(
-            Optional.of(LintContext.counted(3, 0)),
+            Optional.of(LintContext.placeholderNodes(3, 0)),
             Optional.of("1.35"),
             Optional.of("none"),
             none.release(),

@@ -50,7 +50,7 @@ class OwnOutputTest {
   private static final Pattern VERSION = Pattern.compile("(?m)^( +)version: .*$");
 
   @TestFactory
-  Stream<DynamicTest> isWithoutErrors() throws IOException {
+  Stream<DynamicTest> goldenBundlesHaveNoLintErrors() throws IOException {
     return CaseFiles.cases("bundles").stream()
         .map(directory -> dynamicTest(directory.getFileName().toString(), () -> check(directory)));
   }
@@ -65,7 +65,7 @@ class OwnOutputTest {
 
   /** Help for generated manifests must only suggest changes that are possible in kafka.yaml. */
   @Test
-  void helpsInTheWordsOfKafkaYaml() {
+  void helpRefersToKafkaYamlFields() {
     Map<String, String> help = new TreeMap<>();
     for (Finding finding :
         lint(CaseFiles.group("bundles").resolve("zones-and-disks")).findings()) {
@@ -80,7 +80,7 @@ class OwnOutputTest {
    * Differences from lint.txt are recorded in lint-releases.txt.
    */
   @TestFactory
-  Stream<DynamicTest> isWithoutErrorsOnEveryLineOfReleases(@TempDir Path copies)
+  Stream<DynamicTest> goldenBundlesHaveNoLintErrorsOnAnyMinorVersion(@TempDir Path copies)
       throws IOException {
     return CaseFiles.cases("bundles").stream()
         .map(directory -> directory.getFileName().toString())
@@ -148,7 +148,7 @@ class OwnOutputTest {
       KafkaFile file = compilation.files().get(bundle.directory());
       ManifestSet set = ManifestSet.of(bundle, "deploy/" + bundle.directory(), findings);
       ManifestModel observation = ManifestModel.of(set, LintContexts.of(file), CATALOGUES);
-      Bundles.judge(
+      Bundles.lint(
           run,
           new LintInput(observation, findings.sorted()),
           LintContexts.settings(file.spec()),

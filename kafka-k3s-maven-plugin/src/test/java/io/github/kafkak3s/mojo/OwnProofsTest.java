@@ -25,10 +25,10 @@ import org.junit.jupiter.api.TestFactory;
 
 /** Compares the availability proof of each golden bundle with its proof.txt. */
 class OwnProofsTest {
-  private static final int WIDEST = 100;
+  private static final int MAX_LINE_LENGTH = 100;
 
   @TestFactory
-  Stream<DynamicTest> areThese() throws IOException {
+  Stream<DynamicTest> proofsMatchGoldenFiles() throws IOException {
     return CaseFiles.cases("bundles").stream()
         .map(directory -> dynamicTest(directory.getFileName().toString(), () -> check(directory)));
   }
@@ -48,6 +48,6 @@ class OwnProofsTest {
     }
     String said = String.join("\n", lines) + "\n";
     Golden.check(directory.resolve("proof.txt"), said);
-    assertTrue(lines.stream().allMatch(line -> line.length() <= WIDEST), said);
+    assertTrue(lines.stream().allMatch(line -> line.length() <= MAX_LINE_LENGTH), said);
   }
 }

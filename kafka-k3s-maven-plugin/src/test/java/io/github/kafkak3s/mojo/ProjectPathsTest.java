@@ -13,25 +13,26 @@ class ProjectPathsTest {
   private Path root;
 
   @Test
-  void namesFilesOfTheOnlyProjectWithoutPrefix() {
+  void singleProjectPathsHaveNoPrefix() {
     ProjectPaths paths = new ProjectPaths(root, root);
     assertEquals("", paths.prefix());
     assertEquals("kafka.yaml", paths.name(root.resolve("kafka.yaml")));
-    assertEquals("deploy/kafka", paths.shown(root.resolve("deploy/x/../kafka")));
-    assertEquals(".", paths.shown(root));
+    assertEquals("deploy/kafka", paths.displayPath(root.resolve("deploy/x/../kafka")));
+    assertEquals(".", paths.displayPath(root));
   }
 
   @Test
-  void namesFilesOfAModuleFromTheRoot() {
+  void displaysModulePathsRelativeToBuildRoot() {
     ProjectPaths paths = new ProjectPaths(root, root.resolve("services/orders"));
     assertEquals("services/orders/", paths.prefix());
     assertEquals("kafka.yaml", paths.name(paths.base().resolve("kafka.yaml")));
-    assertEquals("services/orders/kafka.yaml", paths.shown(paths.base().resolve("kafka.yaml")));
-    assertEquals("services/orders", paths.shown(paths.base()));
+    assertEquals(
+        "services/orders/kafka.yaml", paths.displayPath(paths.base().resolve("kafka.yaml")));
+    assertEquals("services/orders", paths.displayPath(paths.base()));
   }
 
   @Test
-  void knowsTheWayFromTheCheckout() throws IOException {
+  void checkoutPrefixIsRelativeToGitRoot() throws IOException {
     ProjectPaths paths =
         new ProjectPaths(root.resolve("platform"), root.resolve("platform/orders"));
     assertEquals("orders/", paths.checkoutPrefix());
@@ -43,10 +44,10 @@ class ProjectPathsTest {
   }
 
   @Test
-  void namesFilesOutsideOfTheProject() {
+  void handlesPathsOutsideProject() {
     ProjectPaths paths = new ProjectPaths(root.resolve("build"), root.resolve("orders"));
     assertEquals("../orders/", paths.prefix());
     assertEquals("../kafka.yaml", paths.name(root.resolve("kafka.yaml")));
-    assertEquals("../kafka.yaml", paths.shown(root.resolve("kafka.yaml")));
+    assertEquals("../kafka.yaml", paths.displayPath(root.resolve("kafka.yaml")));
   }
 }

@@ -15,7 +15,7 @@ class RehearseTaskTest {
   }
 
   @Test
-  void clustersGoByTheirNames() throws Exception {
+  void namesDirectoriesAfterClusters() throws Exception {
     assertEquals(
         List.of("kafka-kafka", "kafka-orders-brokers"),
         RehearseTask.directories(
@@ -23,7 +23,7 @@ class RehearseTaskTest {
   }
 
   @Test
-  void noneOverwritesAnotherOfItsName() throws Exception {
+  void disambiguatesClustersWithSameName() throws Exception {
     assertEquals(
         List.of("deploy-test-kafka-kafka", "kafka-orders-brokers", "deploy-prod-kafka-kafka"),
         RehearseTask.directories(List.of(

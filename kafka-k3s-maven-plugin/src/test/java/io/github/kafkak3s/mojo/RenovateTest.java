@@ -19,7 +19,7 @@ class RenovateTest {
   private static final String DIGEST = "sha256:" + "1f0c6a35".repeat(8);
 
   @Test
-  void findsTheRelease() throws IOException {
+  void regexMatchesKafkaVersionAndDigest() throws IOException {
     String page = Files.readString(Path.of("../docs/running.md"));
     String json = page.substring(page.indexOf("```json\n") + 8);
     YamlNode manager = YamlReader.readOne(

@@ -32,12 +32,12 @@ class RepairCommandTest {
   }
 
   @Test
-  void isShortWhereTheProjectDeclaresThePlugin() throws IOException {
+  void usesPrefixWhenPluginIsDeclared() throws IOException {
     assertEquals("mvn kafka-k3s:generate", generate(declaring("pom.xml")));
   }
 
   @Test
-  void isShortWhereTheProjectOnlyManagesThePlugin() throws IOException {
+  void usesPrefixWhenPluginIsOnlyManaged() throws IOException {
     MavenProject project = project("pom.xml");
     project.getBuild().setPluginManagement(new PluginManagement());
     project.getBuild().getPluginManagement().addPlugin(plugin());
@@ -45,14 +45,14 @@ class RepairCommandTest {
   }
 
   @Test
-  void isFullWhereThePrefixIsNotKnown() throws IOException {
+  void usesFullCoordinatesWhenPluginIsNotDeclared() throws IOException {
     assertEquals(
         "mvn io.github.kafkak3s:kafka-k3s-maven-plugin:1.2.3:generate",
         generate(project("pom.xml")));
   }
 
   @Test
-  void namesTheModuleAsSeenFromTheShell() throws IOException {
+  void modulePathIsRelativeToWorkingDirectory() throws IOException {
     MavenProject project = declaring("services/orders/pom.xml");
     assertEquals("mvn -f services/orders kafka-k3s:generate", generate(project));
     assertEquals(
@@ -61,12 +61,12 @@ class RepairCommandTest {
   }
 
   @Test
-  void namesAPomOfAnotherName() throws IOException {
+  void passesNonStandardPomFileName() throws IOException {
     assertEquals("mvn -f kafka-pom.xml kafka-k3s:generate", generate(declaring("kafka-pom.xml")));
   }
 
   @Test
-  void looksThroughADerivedPom() throws IOException {
+  void ignoresFlattenedPom() throws IOException {
     Files.createFile(root.resolve("pom.xml"));
     assertEquals("mvn kafka-k3s:generate", generate(declaring(".flattened-pom.xml")));
   }

@@ -37,7 +37,7 @@ class ReusedVolumesPageTest {
 
   @ParameterizedTest
   @CsvSource({"bitnami-chart,data-kafka-controller-0", "strimzi-jbod,data-kafka-dual-role-0"})
-  void namesAgree(String source, String claim) throws IOException {
+  void pageCommandsMatchImportedNames(String source, String claim) throws IOException {
     Path repository = CaseFiles.repository();
     String page = Files.readString(repository.resolve("docs/taking-over-disks.md"));
     String imported = Files.readString(CaseFiles.group("import").resolve(source + ".yaml"));
@@ -66,7 +66,7 @@ class ReusedVolumesPageTest {
   }
 
   @Test
-  void exampleHasThePoolThatInitWritesForTheChart() throws IOException {
+  void examplePoolMatchesImportedChart() throws IOException {
     Matcher example = EXAMPLE.matcher(
         Files.readString(CaseFiles.repository().resolve("docs/taking-over-disks.md")));
     assertTrue(example.find());

@@ -65,14 +65,14 @@ class RevertedCommitTest {
   }
 
   @Test
-  void ofAGrowth(
+  void rejectsRevertedScaleUp(
       @InjectMojo(goal = "generate", pom = "pom.xml") GenerateMojo generate,
       @InjectMojo(goal = "check", pom = "pom.xml") CheckMojo check)
       throws Exception {
     commit(generate, KAFKA_YAML);
     commit(generate, KAFKA_YAML.replace("replicas: 1", "replicas: 3"));
     revert();
-    assertEquals(List.of("KK9504", "KK9505", "KK9510"), refused(check));
+    assertEquals(List.of("KK9504", "KK9505", "KK9510"), rejectedRuleIds(check));
 
     // Follow the fix that the message suggests.
     git("restore", "--source=main", "deploy");
@@ -82,7 +82,7 @@ class RevertedCommitTest {
     run(generate);
     git("add", "-A");
     git("commit", "-qm", "Remove two nodes");
-    assertEquals(List.of(), refused(check));
+    assertEquals(List.of(), rejectedRuleIds(check));
 
     // An earlier acceptance does not apply to the next reverted scale-up.
     git("checkout", "-q", "main");
@@ -90,22 +90,22 @@ class RevertedCommitTest {
     MojoExtension.setVariableValueToObject(generate, "accept", Set.of());
     commit(generate, KAFKA_YAML.replace("replicas: 1", "replicas: 3"));
     revert();
-    assertTrue(refused(check).contains("KK9505"));
+    assertTrue(rejectedRuleIds(check).contains("KK9505"));
   }
 
   @Test
-  void ofAnUpgrade(
+  void rejectsRevertedUpgrade(
       @InjectMojo(goal = "generate", pom = "pom.xml") GenerateMojo generate,
       @InjectMojo(goal = "check", pom = "pom.xml") CheckMojo check)
       throws Exception {
     commit(generate, KAFKA_YAML);
     commit(generate, KAFKA_YAML.replace("4.2.1", "4.3.1"));
     revert();
-    assertEquals(List.of("KK9511"), refused(check));
+    assertEquals(List.of("KK9511"), rejectedRuleIds(check));
   }
 
   @Test
-  void ofLargerDisks(
+  void rejectsRevertedDiskResize(
       @InjectMojo(goal = "generate", pom = "pom.xml") GenerateMojo generate,
       @InjectMojo(goal = "check", pom = "pom.xml") CheckMojo check)
       throws Exception {
@@ -113,7 +113,7 @@ class RevertedCommitTest {
     MojoExtension.setVariableValueToObject(generate, "accept", Set.of("KK9501"));
     commit(generate, KAFKA_YAML.replace("10Gi", "50Gi"));
     revert();
-    assertEquals(List.of("KK9506"), refused(check));
+    assertEquals(List.of("KK9506"), rejectedRuleIds(check));
   }
 
   /**
@@ -121,8 +121,8 @@ class RevertedCommitTest {
    * manifests.
    */
   @Test
-  void acceptedAfterThePush(@InjectMojo(goal = "generate", pom = "pom.xml") GenerateMojo generate)
-      throws Exception {
+  void explainsHowToAcceptAlreadyCommittedRevert(
+      @InjectMojo(goal = "generate", pom = "pom.xml") GenerateMojo generate) throws Exception {
     String guarded =
         KAFKA_YAML.replace("  version:", "  validatingAdmissionPolicy: true\n  version:");
     commit(generate, guarded);
@@ -159,7 +159,7 @@ class RevertedCommitTest {
   }
 
   /** Returns the sorted ids of the rules that reject the change. */
-  private List<String> refused(CheckMojo check) throws Exception {
+  private List<String> rejectedRuleIds(CheckMojo check) throws Exception {
     MojoExtension.setVariableValueToObject(check, "base", "main");
     clearInvocations(log);
     try {

@@ -46,12 +46,12 @@ class SecretsMojoTest {
         secrets, "outputDirectory", temporary.resolve("deploy").toFile());
     MojoExtension.setVariableValueToObject(
         secrets, "file", new File("src/test/resources/goals/secured.yaml").getAbsoluteFile());
-    return secrets.module().paths().shown(temporary.resolve("orders"));
+    return secrets.module().paths().displayPath(temporary.resolve("orders"));
   }
 
   @Test
   @InjectMojo(goal = "secrets", pom = "pom.xml")
-  void namesEachSecretAndWhatToDoWithIt(SecretsMojo secrets) throws Exception {
+  void printsWrittenSecretsAndCommandsToApplyThem(SecretsMojo secrets) throws Exception {
     String directory = directory(secrets);
     secrets.execute();
     verify(log)
@@ -86,7 +86,7 @@ class SecretsMojoTest {
   /** The Secret files exist locally, but the cluster has lost its Secrets. */
   @Test
   @InjectMojo(goal = "secrets", pom = "pom.xml")
-  void printsTheWayBackAfterADeletedNamespace(SecretsMojo secrets) throws Exception {
+  void printsRestoreCommandWhenSecretsExistLocally(SecretsMojo secrets) throws Exception {
     String directory = directory(secrets);
     String back = "To create all missing Secrets, for example after the namespace was deleted:"
         + " kubectl create -f " + directory;
@@ -103,7 +103,7 @@ class SecretsMojoTest {
 
   @Test
   @InjectMojo(goal = "secrets", pom = "pom.xml")
-  void makesNoSecondAuthorityInAFreshClone(SecretsMojo secrets) throws Exception {
+  void doesNotCreateSecondCaInFreshClone(SecretsMojo secrets) throws Exception {
     String directory = directory(secrets);
     secrets.execute();
     verify(log).info(startsWith("Commit "));
@@ -131,7 +131,7 @@ class SecretsMojoTest {
 
   @Test
   @InjectMojo(goal = "secrets", pom = "pom.xml")
-  void writesNothingBesideManifestsForGit(SecretsMojo secrets) throws Exception {
+  void refusesToWriteIntoManifestDirectory(SecretsMojo secrets) throws Exception {
     String directory = directory(secrets);
     Path bundle = Files.createDirectory(temporary.resolve("orders"));
     Files.createFile(bundle.resolve("kustomization.yaml"));
@@ -145,7 +145,7 @@ class SecretsMojoTest {
   @Test
   @InjectMojo(goal = "secrets", pom = "pom.xml")
   @MojoParameter(name = "skipSecrets", value = "true")
-  void skips(SecretsMojo secrets) throws Exception {
+  void honorsSkipFlag(SecretsMojo secrets) throws Exception {
     secrets.execute();
     verify(log).info("Skipping secrets: kafka-k3s.secrets.skip is set");
     verifyNoMoreInteractions(log);

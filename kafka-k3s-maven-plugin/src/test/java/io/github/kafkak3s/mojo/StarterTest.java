@@ -17,7 +17,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 class StarterTest {
   @Test
-  void isReadWithoutAFinding() {
+  void starterFileParsesWithoutFindings() {
     String id = ClusterIds.random(new Random(1));
     Findings findings = new Findings();
 
@@ -29,13 +29,13 @@ class StarterTest {
   }
 
   @Test
-  void saysThatTopicsAreNotCreatedByUse() {
+  void mentionsTopicAutoCreation() {
     assertTrue(
         StarterFile.text("orders", "id", "schema").contains("auto.create.topics.enable: true"));
   }
 
   @Test
-  void leavesNoMarkBehind() {
+  void replacesAllPlaceholders() {
     assertFalse(StarterFile.text("orders", "id", "schema").contains("@"));
   }
 
@@ -43,8 +43,8 @@ class StarterTest {
   @ValueSource(
       strings = {"orders", "a", "kafka-k3s-example", "a1", "x23456789-123456789-123456789-123456789"
       })
-  void takesNames(String name) {
-    assertTrue(StarterFile.isUsable(name));
+  void acceptsValidNames(String name) {
+    assertTrue(StarterFile.isValidName(name));
   }
 
   @ParameterizedTest
@@ -63,7 +63,7 @@ class StarterTest {
         "bestellung-ä",
         "x23456789-123456789-123456789-12345678901"
       })
-  void refusesNames(String name) {
-    assertFalse(StarterFile.isUsable(name));
+  void rejectsInvalidNames(String name) {
+    assertFalse(StarterFile.isValidName(name));
   }
 }

@@ -49,7 +49,7 @@ class StatusMojoTest {
   @Test
   @InjectMojo(goal = "status", pom = "pom.xml")
   @MojoParameter(name = "environment", value = "prodd")
-  void aMistypedEnvironmentIsAnError(StatusMojo status) throws Exception {
+  void failsForUnknownEnvironment(StatusMojo status) throws Exception {
     assertEquals(
         "kafka-k3s.environment: prodd is not one of the clusters in .: production, test",
         failure(status, "production", "test"));
@@ -57,7 +57,7 @@ class StatusMojoTest {
 
   @Test
   @InjectMojo(goal = "status", pom = "pom.xml")
-  void oneOfSeveralEnvironmentsIsRequired(StatusMojo status) throws Exception {
+  void requiresEnvironmentWhenThereAreSeveral(StatusMojo status) throws Exception {
     assertEquals(
         "kafka-k3s.environment: name one of the clusters in .: production, test",
         failure(status, "production", "test"));
@@ -66,7 +66,7 @@ class StatusMojoTest {
   @Test
   @InjectMojo(goal = "status", pom = "pom.xml")
   @MojoParameter(name = "failOn", value = "error")
-  void noManifestsAreAnErrorForFailOn(StatusMojo status) throws Exception {
+  void failsWithoutManifestsWhenFailOnIsSet(StatusMojo status) throws Exception {
     assertEquals("No manifests of Kafka in .", failure(status));
   }
 }

@@ -20,7 +20,7 @@ class TestPropertiesTest {
   }
 
   @Test
-  void theFirstListenerIsAlsoTheOneWithoutAName() {
+  void firstListenerSetsUnqualifiedProperty() {
     new TestProperties(properties, "").set(servers, Optional.empty());
     assertEquals(
         "127.0.0.1:4001,127.0.0.1:4002", properties.getProperty("kafka-k3s.bootstrapServers"));
@@ -31,7 +31,7 @@ class TestPropertiesTest {
   }
 
   @Test
-  void theJvmOfTheTestsKeepsWhatItHadAndGetsThem() {
+  void appendsToExistingArgLine() {
     properties.setProperty("argLine", "-javaagent:jacoco.jar ");
     new TestProperties(properties, "").set(servers, Optional.empty());
     assertEquals(
@@ -42,7 +42,7 @@ class TestPropertiesTest {
   }
 
   @Test
-  void aJvmWithoutArgumentsGetsNothingElse() {
+  void setsArgLineWhenAbsent() {
     new TestProperties(properties, "").set(Map.of("PLAINTEXT", "127.0.0.1:4001"), Optional.empty());
     assertEquals(
         "-Dkafka-k3s.bootstrapServers=127.0.0.1:4001"
@@ -51,7 +51,7 @@ class TestPropertiesTest {
   }
 
   @Test
-  void theUsersFilesAreFoundWhateverTheirDirectoryIsCalled() {
+  void quotesUsersDirectoryWithSpecialCharacters() {
     Path users = Path.of("/my \"best\" shop/users");
     new TestProperties(properties, "").set(Map.of(), Optional.of(users));
     assertEquals(users.toString(), properties.getProperty("kafka-k3s.users"));
@@ -61,7 +61,7 @@ class TestPropertiesTest {
   }
 
   @Test
-  void argumentsAreThereWithoutBrokersAndNotAtTheCostOfOthers() {
+  void defaultsArgLineToEmptyWithoutOverwriting() {
     new TestProperties(properties, "").setDefaults();
     assertEquals("", properties.getProperty("argLine"));
     properties.setProperty("argLine", "-Xmx1g");

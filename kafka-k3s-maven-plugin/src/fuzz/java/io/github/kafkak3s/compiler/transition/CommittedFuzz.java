@@ -13,7 +13,7 @@ class CommittedFuzz {
 
   @BeforeAll
   static void begin() throws IOException {
-    AnyCommitted committed = new AnyCommitted();
+    CommittedFuzzTarget committed = new CommittedFuzzTarget();
     run = new FuzzRun("committed", committed::compare, committed::write);
   }
 
@@ -25,6 +25,6 @@ class CommittedFuzz {
   @MethodSource("io.github.kafkak3s.Seeds#bytes")
   @FuzzTest
   void committed(byte[] bytes) throws IOException {
-    run.of(bytes);
+    run.runInput(bytes);
   }
 }

@@ -13,8 +13,8 @@ class ScriptFuzz {
 
   @BeforeAll
   static void begin() throws IOException {
-    AnyScript scripts = new AnyScript();
-    run = new FuzzRun("scripts", scripts::follow, scripts::write);
+    ScriptFuzzTarget scripts = new ScriptFuzzTarget();
+    run = new FuzzRun("scripts", scripts::evaluate, scripts::write);
   }
 
   @AfterAll
@@ -25,6 +25,6 @@ class ScriptFuzz {
   @MethodSource("io.github.kafkak3s.Seeds#bytes")
   @FuzzTest
   void script(byte[] bytes) throws IOException {
-    run.of(bytes);
+    run.runInput(bytes);
   }
 }

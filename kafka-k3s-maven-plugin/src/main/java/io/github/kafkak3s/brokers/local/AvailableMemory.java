@@ -31,7 +31,7 @@ final class AvailableMemory {
    * @param sum a description of the processes that make up the total
    * @param help a sentence that suggests a fix
    */
-  void refuse(long needed, String sum, String help) throws LocalException {
+  void requireAvailable(long needed, String sum, String help) throws LocalException {
     if (available() < needed) {
       throw new LocalException("The cluster needs about " + needed + " MiB of memory (" + sum
           + "), and this machine has " + available() + " MiB left. " + help);
@@ -41,8 +41,8 @@ final class AvailableMemory {
   /** Returns the available memory in MiB. */
   long available() {
     long available = number(proc.resolve("meminfo"), "MemAvailable:", UNLIMITED) / 1024;
-    available = Math.min(available, left(groups));
-    available = Math.min(available, left(groups.resolve("memory")));
+    available = Math.min(available, freeInCgroup(groups));
+    available = Math.min(available, freeInCgroup(groups.resolve("memory")));
     // Check each cgroup of this process, from the innermost up to the root.
     for (String line : lines(proc.resolve("self").resolve("cgroup"))) {
       String[] parts = line.split(":", 3);
@@ -50,7 +50,7 @@ final class AvailableMemory {
         Path root = parts[1].isEmpty() ? groups : groups.resolve("memory");
         Path group = root.resolve(parts[2].replaceFirst("^/+", "")).normalize();
         while (group.startsWith(root) && !group.equals(root)) {
-          available = Math.min(available, left(group));
+          available = Math.min(available, freeInCgroup(group));
           group = group.getParent();
         }
       }
@@ -59,7 +59,7 @@ final class AvailableMemory {
   }
 
   /** Returns the free memory of a cgroup in MiB. Inactive page cache counts as free. */
-  private static long left(Path group) {
+  private static long freeInCgroup(Path group) {
     boolean isSecond = Files.isReadable(group.resolve("memory.max"));
     long limit =
         number(group.resolve(isSecond ? "memory.max" : "memory.limit_in_bytes"), "", UNLIMITED);

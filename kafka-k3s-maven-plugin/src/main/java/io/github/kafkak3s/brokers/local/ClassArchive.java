@@ -33,14 +33,14 @@ import java.util.zip.CheckedOutputStream;
 final class ClassArchive {
   private static final String SUFFIX = ".jsa";
   private static final String UNFINISHED = ".tmp";
-  private static final int KEY = 20;
+  private static final int KEY_LENGTH = 20;
   private static final int MAX_ARCHIVES = 4;
-  private static final Duration GIVEN_UP = Duration.ofHours(1);
+  private static final Duration ABANDONED_AFTER = Duration.ofHours(1);
 
   /**
    * Suppresses JVM warnings about classes that cannot be archived and about mismatched archives.
    */
-  private static final String SILENT = "-Xlog:cds*=off";
+  private static final String DISABLE_CDS_LOGGING = "-Xlog:cds*=off";
 
   private final Optional<Path> directory;
   private final String key;
@@ -85,7 +85,7 @@ final class ClassArchive {
       // A missing jar is reported later, when it is used.
       sum.add("missing");
     }
-    return sum.hex().substring(0, KEY);
+    return sum.hex().substring(0, KEY_LENGTH);
   }
 
   /** Finds an archive with a valid checksum. The JVM crashes on a truncated or corrupt archive. */
@@ -125,14 +125,14 @@ final class ClassArchive {
     try (Stream<Path> files = Files.list(place)) {
       return files
           .filter(each -> each.toString().endsWith(suffix))
-          .sorted(Comparator.comparing(ClassArchive::used).reversed())
+          .sorted(Comparator.comparing(ClassArchive::lastUsed).reversed())
           .toList();
     } catch (IOException e) {
       return List.of();
     }
   }
 
-  private static Instant used(Path file) {
+  private static Instant lastUsed(Path file) {
     try {
       return Files.getLastModifiedTime(file).toInstant();
     } catch (IOException e) {
@@ -150,7 +150,9 @@ final class ClassArchive {
 
   /** Returns the JVM options that load the archive, or an empty list if no archive exists. */
   List<String> options() {
-    return archive.map(file -> List.of("-XX:SharedArchiveFile=" + file, SILENT)).orElse(List.of());
+    return archive
+        .map(file -> List.of("-XX:SharedArchiveFile=" + file, DISABLE_CDS_LOGGING))
+        .orElse(List.of());
   }
 
   /**
@@ -159,12 +161,12 @@ final class ClassArchive {
    */
   List<String> recording() {
     return isRecording.compareAndSet(false, true)
-        ? List.of("-XX:ArchiveClassesAtExit=" + recorded, SILENT)
+        ? List.of("-XX:ArchiveClassesAtExit=" + recorded, DISABLE_CDS_LOGGING)
         : List.of();
   }
 
   /** Disables archive creation. Called when memory is too low to write an archive. */
-  void forgo() {
+  void disableRecording() {
     isRecording.set(true);
   }
 
@@ -183,18 +185,18 @@ final class ClassArchive {
       }
       Files.move(unfinished, place.resolve(name(sum.getValue())), StandardCopyOption.ATOMIC_MOVE);
       Files.delete(recorded);
-      tidy(place);
+      deleteOldArchives(place);
     } catch (IOException e) {
       delete(unfinished);
     }
   }
 
   /** Deletes all but the most recently used archives, and any abandoned temporary files. */
-  private static void tidy(Path place) {
+  private static void deleteOldArchives(Path place) {
     files(place, SUFFIX).stream().skip(MAX_ARCHIVES).forEach(ClassArchive::delete);
-    Instant since = Instant.now().minus(GIVEN_UP);
+    Instant since = Instant.now().minus(ABANDONED_AFTER);
     files(place, UNFINISHED).stream()
-        .filter(each -> used(each).isBefore(since))
+        .filter(each -> lastUsed(each).isBefore(since))
         .forEach(ClassArchive::delete);
   }
 }

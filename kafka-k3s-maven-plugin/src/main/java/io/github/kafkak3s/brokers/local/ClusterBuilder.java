@@ -33,19 +33,19 @@ record ClusterBuilder(
    * Measured memory of a broker beyond its heap, in MiB. The next two constants cover a controller
    * and the rehearsal client.
    */
-  private static final int BROKER_MORE = 34;
+  private static final int BROKER_OVERHEAD_MIB = 34;
 
-  private static final int CONTROLLER_MORE = 2;
-  private static final int CLIENT = 150;
+  private static final int CONTROLLER_OVERHEAD_MIB = 2;
+  private static final int CLIENT_MEMORY_MIB = 150;
 
   /** Measured extra memory that a broker uses while writing the CDS archive, in MiB. */
-  private static final int ARCHIVE = 180;
+  private static final int ARCHIVE_OVERHEAD_MIB = 180;
 
   /** Disk space that a pod uses in its first minutes, in MiB. Kafka's index files are sparse. */
-  private static final int DISK = 8;
+  private static final int DISK_PER_POD_MIB = 8;
 
   /** The config properties for the partition counts of the offsets and transaction state topics. */
-  private static final List<String> OWN_PARTITIONS =
+  private static final List<String> INTERNAL_PARTITION_SETTINGS =
       List.of("offsets.topic.num.partitions", "transaction.state.log.num.partitions");
 
   private static final String LOCALHOST = "127.0.0.1";
@@ -132,7 +132,7 @@ record ClusterBuilder(
     }
     network.join(servers);
     if (settings.hasOwnAddresses()) {
-      keepOwnTopicsSmall(servers);
+      shrinkInternalTopics(servers);
       for (KafkaNode node : nodes) {
         changes.add(
             node.podName(),
@@ -165,7 +165,7 @@ record ClusterBuilder(
    * Reduces the internal topics from 50 partitions to one per broker, unless the count is set
    * explicitly. Creating or loading each partition log costs several fsync calls.
    */
-  private static void keepOwnTopicsSmall(List<ServerFile> servers) throws LocalException {
+  private static void shrinkInternalTopics(List<ServerFile> servers) throws LocalException {
     List<ServerFile> brokers = new ArrayList<>();
     for (ServerFile server : servers) {
       if (server.isBroker()) {
@@ -173,7 +173,7 @@ record ClusterBuilder(
       }
     }
     for (ServerFile broker : brokers) {
-      for (String option : OWN_PARTITIONS) {
+      for (String option : INTERNAL_PARTITION_SETTINGS) {
         long count = broker.node().effective().number(option).orElse(0L);
         boolean isIgnored = broker.node().effective().explicit(option).isPresent();
         if (!isIgnored && count > brokers.size()) {
@@ -212,9 +212,9 @@ record ClusterBuilder(
    */
   private void checkDisk(int pods) throws LocalException, IOException {
     long left = Files.getFileStore(directory).getUsableSpace() >> 20;
-    if (left < (long) pods * DISK) {
+    if (left < (long) pods * DISK_PER_POD_MIB) {
       throw new LocalException("The disk of " + directory + " has " + left
-          + " MiB left, and the pods write about " + pods * DISK
+          + " MiB left, and the pods write about " + pods * DISK_PER_POD_MIB
           + " MiB. Free some space, or use a directory on another disk.");
     }
   }
@@ -223,14 +223,17 @@ record ClusterBuilder(
     long brokers = plans.stream().filter(PodPlan::isBroker).count();
     long controllers = plans.size() - brokers;
     long heaps = plans.stream().mapToLong(PodPlan::heap).sum();
-    long needed = heaps + brokers * BROKER_MORE + controllers * CONTROLLER_MORE + CLIENT;
+    long needed = heaps
+        + brokers * BROKER_OVERHEAD_MIB
+        + controllers * CONTROLLER_OVERHEAD_MIB
+        + CLIENT_MEMORY_MIB;
     String sum = (brokers > 0 ? NumberFormat.counted(brokers, "broker") + ", " : "")
         + (controllers > 0 ? NumberFormat.counted(controllers, "controller") + ", " : "")
         + "a client";
     AvailableMemory memory = new AvailableMemory(Path.of("/"));
-    memory.refuse(needed, sum, settings.smaller());
-    if (memory.available() < needed + ARCHIVE) {
-      archive.forgo();
+    memory.requireAvailable(needed, sum, settings.memoryHelp());
+    if (memory.available() < needed + ARCHIVE_OVERHEAD_MIB) {
+      archive.disableRecording();
     }
   }
 

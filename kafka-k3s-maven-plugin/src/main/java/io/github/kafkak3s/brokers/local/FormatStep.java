@@ -28,7 +28,7 @@ record FormatStep(
     List<String> program,
     List<Path> reads) {
   private static final long TIMEOUT_SECONDS = 120;
-  private static final String ALREADY = "already formatted";
+  private static final String ALREADY_FORMATTED = "already formatted";
   private static final String METADATA = "__cluster_metadata-0";
 
   /** The step for a pod that never formats its disks. */
@@ -36,7 +36,7 @@ record FormatStep(
       new FormatStep(List.of(), Map.of(), false, Optional.empty(), List.of(), List.of());
 
   /** Returns whether the command runs on every pod start, even if the disks are formatted. */
-  boolean isOfEveryStart() {
+  boolean runsOnEveryStart() {
     return !command.isEmpty() && !isOnlyForEmptyDisks;
   }
 
@@ -48,7 +48,7 @@ record FormatStep(
    * @param log the pod's log file, which receives the output
    */
   Optional<String> run(
-      Children children, Path directory, List<Path> disks, Path log, boolean isForming)
+      ChildProcesses children, Path directory, List<Path> disks, Path log, boolean isForming)
       throws LocalException, InterruptedException {
     if (command.isEmpty()
         || isOnlyForEmptyDisks && disks.stream().allMatch(FormatStep::isFormatted)) {
@@ -79,7 +79,8 @@ record FormatStep(
         process.destroyForcibly();
       }
       String said = LogText.from(log, before);
-      boolean isFine = process.exitValue() == 0 || isOnlyForEmptyDisks && said.contains(ALREADY);
+      boolean isFine =
+          process.exitValue() == 0 || isOnlyForEmptyDisks && said.contains(ALREADY_FORMATTED);
       return isFine ? Optional.empty() : Optional.of(LogText.withoutFrames(said));
     } catch (IOException e) {
       throw new LocalException("The log " + log + " cannot be read: " + e.getMessage(), e);
@@ -87,7 +88,7 @@ record FormatStep(
   }
 
   /** Runs the empty-disk check and returns its output if it fails or times out. */
-  private Optional<String> await(Children children, Path directory, Path log)
+  private Optional<String> await(ChildProcesses children, Path directory, Path log)
       throws LocalException, InterruptedException, IOException {
     long before = Files.exists(log) ? Files.size(log) : 0;
     Process process = children.launch(program, directory, environment, log);

@@ -41,9 +41,9 @@ record FormatSteps(
     }
     boolean isByImage = format.by() == FormatCommand.By.IMAGE;
     List<String> words = isByImage
-        ? credentials.formatWords(
+        ? credentials.formatArguments(
             node, List.of("--cluster-id=" + clusterId(node), "--config", file.toString()))
-        : observed(node, file);
+        : localFormatArguments(node, file);
     boolean isForgiving = words.contains("--ignore-formatted") || words.contains("-g");
     List<String> arguments = new ArrayList<>(List.of("format"));
     arguments.addAll(words);
@@ -83,8 +83,8 @@ record FormatSteps(
    * Returns the arguments of {@code kafka-storage format}, rewritten to use the local config file
    * and without options that do not apply locally.
    */
-  private List<String> observed(KafkaNode node, Path file) throws LocalException {
-    List<String> seen = credentials.formatWords(node, node.format().arguments());
+  private List<String> localFormatArguments(KafkaNode node, Path file) throws LocalException {
+    List<String> seen = credentials.formatArguments(node, node.format().arguments());
     List<String> words = new ArrayList<>();
     for (int i = 0; i < seen.size(); i++) {
       String word = seen.get(i);
@@ -100,7 +100,7 @@ record FormatSteps(
           i += isWhole ? 0 : 1;
         }
         case "--initial-controllers", "-I" -> {
-          refuseForPorts(node);
+          rejectInitialControllersOnSharedAddress(node);
           int end = isWhole ? i + 1 : Math.min(i + 2, seen.size());
           if (!settings.fold()) {
             words.addAll(seen.subList(i, end));
@@ -126,7 +126,7 @@ record FormatSteps(
     return words;
   }
 
-  private void refuseForPorts(KafkaNode node) throws LocalException {
+  private void rejectInitialControllersOnSharedAddress(KafkaNode node) throws LocalException {
     if (!settings.fold() && !settings.hasOwnAddresses()) {
       throw new LocalException(node.format().place() + ": pod " + node.podName()
           + " writes the addresses of the controllers to its disk (--initial-controllers), so they"

@@ -40,7 +40,7 @@ final class HostsFile {
     for (Service service : bundle.services()) {
       for (KafkaNode node : nodes) {
         if (!node.isSelectedBy(service)
-            || Readiness.neverPublishes(node, bundle.dns()).equals(Optional.of(service))) {
+            || Readiness.deadlockedService(node, bundle.dns()).equals(Optional.of(service))) {
           continue;
         }
         lines.add(address.apply(node) + " " + names(service.name()));
@@ -62,14 +62,14 @@ final class HostsFile {
   }
 
   /** Returns whether a host name can only be resolved by cluster DNS. */
-  boolean isOfCluster(String host) {
+  boolean isClusterInternal(String host) {
     return !HostForm.isLoopback(host)
         && (host.indexOf('.') < 0
-            || bundle.dns().resolve(host, cluster.namespace()).isOfCluster());
+            || bundle.dns().resolve(host, cluster.namespace()).isClusterInternal());
   }
 
   /** Describes each Service port that differs from its target port and so is not simulated. */
-  List<String> untried() {
+  List<String> unsimulatedPorts() {
     List<String> sentences = new ArrayList<>();
     for (Service service : bundle.services()) {
       for (Service.Port port : service.ports()) {

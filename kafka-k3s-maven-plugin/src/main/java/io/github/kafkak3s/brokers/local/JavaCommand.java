@@ -21,7 +21,7 @@ import java.util.stream.Collectors;
  */
 record JavaCommand(String program, Path classPath, Path scratch, ClassArchive archive) {
   /** JVM options for fast startup and low memory use. They do not affect Kafka's behaviour. */
-  static final List<String> SMALL =
+  static final List<String> LOW_FOOTPRINT_OPTIONS =
       List.of("-XX:+UseSerialGC", "-XX:TieredStopAtLevel=1", "-Xshare:auto", "-XX:-UsePerfData");
 
   /**
@@ -61,7 +61,7 @@ record JavaCommand(String program, Path classPath, Path scratch, ClassArchive ar
     line.add("-Djava.io.tmpdir=" + scratch);
     // Match the container images. SCRAM authentication fails in locales with non-ASCII digits.
     line.add("-Duser.language=en");
-    line.addAll(SMALL);
+    line.addAll(LOW_FOOTPRINT_OPTIONS);
     line.addAll(archive.options());
     line.addAll(options);
     line.add("@" + classPath);

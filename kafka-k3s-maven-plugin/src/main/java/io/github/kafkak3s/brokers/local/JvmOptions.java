@@ -28,7 +28,7 @@ record JvmOptions(
    * @throws LocalException if the requested heap is too small for a broker to start
    */
   List<String> of(LocalSettings settings, Path logs, DefaultLogging logging) throws LocalException {
-    refuseSmallHeap(settings);
+    rejectTooSmallHeap(settings);
     List<String> options = new ArrayList<>();
     options.add(heap(settings.heap()));
     options.add("-Dkafka.logs.dir=" + logs);
@@ -36,8 +36,8 @@ record JvmOptions(
     List<String> agents = new ArrayList<>();
     List<String> others = new ArrayList<>();
     for (String variable : List.of("KAFKA_JVM_PERFORMANCE_OPTS", "KAFKA_OPTS")) {
-      for (String word : words(variable)) {
-        if (isHarmless(word)) {
+      for (String word : splitVariable(variable)) {
+        if (isSafeSystemProperty(word)) {
           options.add(paths.relocated(word));
         } else if (word.startsWith("-javaagent:") || word.startsWith("-agent")) {
           if (!InSyncProbe.isAgent(word)) {
@@ -49,8 +49,8 @@ record JvmOptions(
       }
     }
     noteDropped("JVM agents", agents, "their files are in the image");
-    noteDropped("garbage collection log", words("KAFKA_GC_LOG_OPTS"), "it is not needed");
-    String small = String.join(" ", JavaCommand.SMALL);
+    noteDropped("garbage collection log", splitVariable("KAFKA_GC_LOG_OPTS"), "it is not needed");
+    String small = String.join(" ", JavaCommand.LOW_FOOTPRINT_OPTIONS);
     note("JVM options", others, small, "for a fast start and little memory");
     return options;
   }
@@ -74,12 +74,12 @@ record JvmOptions(
     }
   }
 
-  private List<String> words(String variable) {
+  private List<String> splitVariable(String variable) {
     String text = variables.get(variable).orElse("").strip();
     return text.isEmpty() ? List.of() : List.of(text.split("\\s+"));
   }
 
-  private static boolean isHarmless(String word) {
+  private static boolean isSafeSystemProperty(String word) {
     return word.startsWith("-D")
         && !word.startsWith("-Djdk.net.hosts.file")
         && !word.startsWith("-Dcom.sun.management.")
@@ -93,35 +93,35 @@ record JvmOptions(
    * so the run shows whether Kafka can start with it.
    */
   private String heap(Optional<String> asked) {
-    List<String> written = words("KAFKA_HEAP_OPTS");
+    List<String> written = splitVariable("KAFKA_HEAP_OPTS");
     Optional<String> own =
         written.stream().filter(word -> mebibytes(word).isPresent()).findFirst();
-    if (asked.isEmpty() && own.isPresent() && heapOf(written) <= small()) {
+    if (asked.isEmpty() && own.isPresent() && heapOf(written) <= defaultHeapMib()) {
       return own.get();
     }
-    String heap = "-Xmx" + asked.orElseGet(() -> small() + "m");
+    String heap = "-Xmx" + asked.orElseGet(() -> defaultHeapMib() + "m");
     String who = node.isBroker() ? "brokers" : "controllers";
     note("heap", written, heap, "so that the " + who + " fit this machine");
     return heap;
   }
 
-  private void refuseSmallHeap(LocalSettings settings) throws LocalException {
+  private void rejectTooSmallHeap(LocalSettings settings) throws LocalException {
     Optional<Integer> asked = settings.heap().flatMap(heap -> mebibytes("-Xmx" + heap));
-    if (asked.isPresent() && node.isBroker() && asked.get() <= cleaner()) {
-      throw new LocalException(
-          settings.heapParameter() + ": \"" + settings.heap().get()
-              + "\" is too small for " + node.podName() + ", whose log cleaner takes " + cleaner()
-              + " MiB when it starts (log.cleaner.dedupe.buffer.size). Give it " + small()
-              + "m, or omit the parameter.");
+    if (asked.isPresent() && node.isBroker() && asked.get() <= logCleanerMib()) {
+      throw new LocalException(settings.heapParameter() + ": \""
+          + settings.heap().get()
+          + "\" is too small for " + node.podName() + ", whose log cleaner takes " + logCleanerMib()
+          + " MiB when it starts (log.cleaner.dedupe.buffer.size). Give it " + defaultHeapMib()
+          + "m, or omit the parameter.");
     }
   }
 
-  private int small() {
-    return node.isBroker() ? Math.max(BROKER, cleaner() + CONTROLLER) : CONTROLLER;
+  private int defaultHeapMib() {
+    return node.isBroker() ? Math.max(BROKER, logCleanerMib() + CONTROLLER) : CONTROLLER;
   }
 
   /** Returns the memory that a broker's log cleaner allocates at startup, in MiB. */
-  private int cleaner() {
+  private int logCleanerMib() {
     long buffer = node.effective().assumed().number("log.cleaner.dedupe.buffer.size");
     return (int) Math.min(buffer / MIB, 1 << 20);
   }
@@ -141,7 +141,7 @@ record JvmOptions(
    * Returns the JVM option that selects the bundle's logging configuration, or else the default.
    */
   private String logging(DefaultLogging otherwise) {
-    List<String> written = words("KAFKA_LOG4J_OPTS");
+    List<String> written = splitVariable("KAFKA_LOG4J_OPTS");
     for (String word : written) {
       int equals = word.indexOf('=');
       boolean isConfiguration = word.startsWith("-Dlog4j") && equals > 0;

@@ -37,7 +37,7 @@ public final class LocalChanges {
   }
 
   /** Returns a config value for display in a report, with secrets masked. */
-  public static String shown(String option, String value) {
+  public static String maskIfSecret(String option, String value) {
     return SECRET.stream().anyMatch(option::contains) && !value.isEmpty() ? "(not shown)" : value;
   }
 

@@ -33,7 +33,7 @@ public final class LocalCluster implements AutoCloseable {
   private final RunDirectory directory;
   private final Network network;
   private final TestCredentials credentials;
-  private final Children children = new Children();
+  private final ChildProcesses children = new ChildProcesses();
   private final JavaCommand java;
   private final Path hosts;
   private final List<LocalPod> pods;
@@ -44,9 +44,9 @@ public final class LocalCluster implements AutoCloseable {
    * Shutdown hook that closes the cluster, for example on Ctrl-C. After a crash, the child
    * processes exit by themselves.
    */
-  private final Thread exit = new Thread(this::close, "kafka-k3s-exit");
+  private final Thread shutdownHook = new Thread(this::close, "kafka-k3s-exit");
 
-  private Runnable last = () -> {};
+  private Runnable closeAction = () -> {};
   private Optional<Path> users = Optional.empty();
 
   private LocalCluster(
@@ -64,7 +64,7 @@ public final class LocalCluster implements AutoCloseable {
     this.leftOut = Stream.of(notRun, network.leftOut(), credentials.leftOut())
         .flatMap(List::stream)
         .toList();
-    Runtime.getRuntime().addShutdownHook(exit);
+    Runtime.getRuntime().addShutdownHook(shutdownHook);
   }
 
   /**
@@ -121,7 +121,7 @@ public final class LocalCluster implements AutoCloseable {
 
   /** Sets an action to run in {@link #close}, unless this run no longer owns the directory. */
   public synchronized void atClose(Runnable last) {
-    this.last = last;
+    this.closeAction = last;
   }
 
   /** Returns all differences between the bundle and this local cluster, in a stable order. */
@@ -209,10 +209,10 @@ public final class LocalCluster implements AutoCloseable {
    *     the users have no passwords
    * @throws LocalException if no client listener supports the authentication method
    */
-  List<String> admit(List<String> names, String login) throws LocalException {
+  List<String> createUserCredentials(List<String> names, String login) throws LocalException {
     Map<String, String> servers = bootstrapServers();
     String listener = servers.keySet().stream()
-        .filter(each -> credentials.isLogin(each, login))
+        .filter(each -> credentials.supportsAuthentication(each, login))
         .findFirst()
         .orElseThrow(() -> new LocalException(
             "No broker has a listener where users authenticate by " + login + "."));
@@ -277,20 +277,20 @@ public final class LocalCluster implements AutoCloseable {
     children.close();
     network.close();
     if (directory.isOwned()) {
-      last.run();
-      empty();
+      closeAction.run();
+      deleteDisksAndCredentials();
     } else {
-      directory.removeRemains();
+      directory.deleteLeftovers();
     }
     directory.close();
     try {
-      Runtime.getRuntime().removeShutdownHook(exit);
+      Runtime.getRuntime().removeShutdownHook(shutdownHook);
     } catch (IllegalStateException e) {
       // The JVM is shutting down.
     }
   }
 
-  private void empty() {
+  private void deleteDisksAndCredentials() {
     for (LocalPod pod : pods) {
       try {
         pod.loseDisks();

@@ -35,7 +35,7 @@ public final class LocalPod implements PodHandle {
   private static final int MAX_ERRORS = 5;
 
   private final PodPlan plan;
-  private final Children children;
+  private final ChildProcesses children;
   private final ClassArchive archive;
   private volatile Process process;
   private boolean wasFormatted;
@@ -45,9 +45,9 @@ public final class LocalPod implements PodHandle {
   private List<String> formatted = List.of();
 
   /** The log offset at which the output of the most recent process begins. */
-  private volatile long words;
+  private volatile long outputOffset;
 
-  LocalPod(PodPlan plan, Children children, ClassArchive archive) {
+  LocalPod(PodPlan plan, ChildProcesses children, ClassArchive archive) {
     this.plan = plan;
     this.children = children;
     this.archive = archive;
@@ -75,10 +75,10 @@ public final class LocalPod implements PodHandle {
     if (isRunning()) {
       throw new LocalException("Pod " + name() + " is already running.");
     }
-    keepRecorded();
+    saveClassArchive();
     Optional<String> refusal = format();
     if (refusal.isEmpty()) {
-      words = log().toFile().length();
+      outputOffset = log().toFile().length();
       process = children.launch(command(), plan.directory(), plan.environment(), log());
     }
     return refusal;
@@ -94,7 +94,7 @@ public final class LocalPod implements PodHandle {
   }
 
   /** Saves the CDS archive only after SIGTERM, since a killed process may leave it incomplete. */
-  private void keepRecorded() {
+  private void saveClassArchive() {
     if (isRecording && exitCode().filter(code -> code == TERMINATED).isPresent()) {
       archive.keep();
     }
@@ -149,11 +149,11 @@ public final class LocalPod implements PodHandle {
       return State.STARTING;
     }
     // The kubelet waits for the startup probe before it runs the other probes.
-    return missing().isEmpty() ? State.READY : State.STARTING;
+    return readinessFailure().isEmpty() ? State.READY : State.STARTING;
   }
 
   /** Returns the readiness probe's failure message, or empty if the probe passes. */
-  private Optional<String> missing() {
+  private Optional<String> readinessFailure() {
     return plan.readiness()
         .map(file -> LogText.last(file, PROBE_BYTES).strip())
         .filter(text -> !text.equals(InSyncProbe.READY));
@@ -200,7 +200,7 @@ public final class LocalPod implements PodHandle {
   public synchronized void loseDisks() throws LocalException {
     change(disk -> {
       RunDirectory.delete(disk);
-      RunDirectory.delete(aside(disk));
+      RunDirectory.delete(detachedPath(disk));
     });
   }
 
@@ -211,12 +211,12 @@ public final class LocalPod implements PodHandle {
 
   @Override
   public synchronized void detachDisks() throws LocalException {
-    change(disk -> replace(aside(disk), disk));
+    change(disk -> replace(detachedPath(disk), disk));
   }
 
   @Override
   public synchronized void attachDisks() throws LocalException {
-    change(disk -> replace(disk, aside(disk)));
+    change(disk -> replace(disk, detachedPath(disk)));
   }
 
   /** An operation on a disk's directory. */
@@ -244,7 +244,7 @@ public final class LocalPod implements PodHandle {
     }
   }
 
-  private static Path aside(Path disk) {
+  private static Path detachedPath(Path disk) {
     return disk.resolveSibling(disk.getFileName() + ".aside");
   }
 
@@ -256,12 +256,13 @@ public final class LocalPod implements PodHandle {
   @Override
   public List<String> lastErrors() {
     List<String> errors = lastOf(Stream.concat(
-        missing().stream(), LogText.errors(JsonLog.toText(LogText.last(log(), TAIL))).stream()));
+        readinessFailure().stream(),
+        LogText.errors(JsonLog.toText(LogText.last(log(), TAIL))).stream()));
     boolean hasFailed = exitCode().filter(code -> code > 0 && code < SIGNALLED).isPresent();
     if (!errors.isEmpty() || !hasFailed) {
       return errors;
     }
-    long length = Math.min(TAIL, log().toFile().length() - words);
+    long length = Math.min(TAIL, log().toFile().length() - outputOffset);
     return lastOf(
         LogText.withoutFrames(LogText.last(log(), (int) Math.max(0, length))).lines());
   }

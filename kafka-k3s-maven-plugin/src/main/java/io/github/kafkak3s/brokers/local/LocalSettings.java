@@ -51,7 +51,7 @@ public record LocalSettings(
   }
 
   /** Returns a help sentence for when the pods do not fit in memory. */
-  String smaller() {
+  String memoryHelp() {
     return "Close other programs, "
         + (!hasOwnAddresses() && !fold ? "run a single node (kafka-k3s.local.nodes=1), " : "")
         + "or give each pod a smaller heap (" + heapParameter()

@@ -25,7 +25,7 @@ final class LoopbackNetwork implements Network {
   private final Loopback loopback;
   private final HostsFile names;
   private final Map<KafkaNode, Integer> numbers = new LinkedHashMap<>();
-  private final Map<String, Set<KafkaNode>> outside = new LinkedHashMap<>();
+  private final Map<String, Set<KafkaNode>> externalHosts = new LinkedHashMap<>();
 
   /** The Kafka nodes with a listener that is reachable only from within the same pod. */
   private final Set<KafkaNode> withPrivateListener = new HashSet<>();
@@ -37,7 +37,7 @@ final class LoopbackNetwork implements Network {
     this.loopback = Loopback.claim(nodes.size());
     this.names = names;
     nodes.forEach(node -> numbers.put(node, numbers.size()));
-    leftOut.addAll(names.untried());
+    leftOut.addAll(names.unsimulatedPorts());
   }
 
   @Override
@@ -48,7 +48,7 @@ final class LoopbackNetwork implements Network {
   @Override
   public List<String> hosts() {
     List<String> lines = new ArrayList<>(names.lines(List.copyOf(numbers.keySet()), this::address));
-    outside.forEach((host, nodes) -> {
+    externalHosts.forEach((host, nodes) -> {
       if (nodes.size() == 1) {
         lines.add(address(nodes.iterator().next()) + " " + host);
       }
@@ -91,11 +91,11 @@ final class LoopbackNetwork implements Network {
           withPrivateListener.add(pod.node());
         }
         if (listener.host().equals(address)) {
-          refuseTaken(listener);
+          requireFreePort(listener);
         }
         pod.advertised(listener.name())
-            .filter(known -> known.port() == listener.port() && isOutside(known.host()))
-            .ifPresent(known -> outside
+            .filter(known -> known.port() == listener.port() && isExternalName(known.host()))
+            .ifPresent(known -> externalHosts
                 .computeIfAbsent(known.host(), host -> new LinkedHashSet<>())
                 .add(pod.node()));
       }
@@ -103,11 +103,11 @@ final class LoopbackNetwork implements Network {
   }
 
   /** Returns whether a host is a DNS name that resolves outside the Kubernetes cluster. */
-  private boolean isOutside(String host) {
+  private boolean isExternalName(String host) {
     return !host.isEmpty()
         && host.indexOf(':') < 0
         && !host.chars().allMatch(c -> c == '.' || c >= '0' && c <= '9')
-        && !names.isOfCluster(host);
+        && !names.isClusterInternal(host);
   }
 
   private static void replaceHosts(
@@ -142,7 +142,7 @@ final class LoopbackNetwork implements Network {
     return String.join(",", entries);
   }
 
-  private static void refuseTaken(ListenerAddress listener) throws LocalException {
+  private static void requireFreePort(ListenerAddress listener) throws LocalException {
     if (!Loopback.isFree(listener.host(), listener.port())) {
       throw new LocalException("Port " + listener.port() + " (listener " + listener.name()
           + ") is taken on " + listener.host() + ": another process listens on that port of every"
@@ -163,11 +163,11 @@ final class LoopbackNetwork implements Network {
     String address = address(pod.node());
     String host = known.host().isEmpty() ? address : known.host();
     boolean isSamePort = known.port() == listener.port();
-    if (isSamePort && (host.equals(address) || isName(host, pod.node()))) {
+    if (isSamePort && (host.equals(address) || resolvesTo(host, pod.node()))) {
       return Optional.of(host + ":" + known.port());
     }
     boolean isBetweenBrokers = pod.node().effective().isBetweenBrokers(listener.name());
-    if (names.isOfCluster(host) || isBetweenBrokers && host.equals(LOCALHOST)) {
+    if (names.isClusterInternal(host) || isBetweenBrokers && host.equals(LOCALHOST)) {
       return Optional.of(address + ":" + listener.port());
     }
     leftOut.add("listener " + listener.name() + ": advertised as " + host + ":" + known.port()
@@ -175,7 +175,7 @@ final class LoopbackNetwork implements Network {
     return Optional.empty();
   }
 
-  private boolean isName(String host, KafkaNode node) {
+  private boolean resolvesTo(String host, KafkaNode node) {
     String address = address(node);
     return hosts().stream()
         .map(line -> List.of(line.split(" ")))

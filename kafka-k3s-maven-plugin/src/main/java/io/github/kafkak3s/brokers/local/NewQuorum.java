@@ -26,17 +26,19 @@ final class NewQuorum {
           voters.get().voters().stream().map(Voter::toString).collect(Collectors.joining(","));
       for (ServerFile pod : pods) {
         pod.replace("controller.quorum.voters", list, WHY);
-        forgetDynamic(pod, WHY);
+        removeDynamicQuorumSettings(pod, WHY);
       }
     }
   }
 
   /** Removes the dynamic quorum settings. */
-  static void forgetDynamic(ServerFile pod, String why) throws LocalException {
-    if (pod.given("controller.quorum.bootstrap.servers").isPresent()) {
+  static void removeDynamicQuorumSettings(ServerFile pod, String why) throws LocalException {
+    if (pod.bundleValue("controller.quorum.bootstrap.servers").isPresent()) {
       pod.replace("controller.quorum.bootstrap.servers", "", why);
     }
-    if (pod.given("controller.quorum.auto.join.enable").filter("true"::equals).isPresent()) {
+    if (pod.bundleValue("controller.quorum.auto.join.enable")
+        .filter("true"::equals)
+        .isPresent()) {
       pod.replace("controller.quorum.auto.join.enable", "false", why);
     }
   }

@@ -56,7 +56,7 @@ final class PodBuilder {
     this.server = new ServerFile(node, variables, replacements);
     this.credentials = credentials;
     check();
-    leaveOut();
+    removeUnsupportedListeners();
   }
 
   private void check() throws LocalException {
@@ -72,7 +72,7 @@ final class PodBuilder {
     }
     if (node.nodeId().isEmpty()) {
       throw new LocalException(
-          node.idFact().map(NodeOption::valuePlace).orElse(node.declared().placeOfAbsent())
+          node.idOption().map(NodeOption::valuePlace).orElse(node.declared().placeOfAbsent())
               + ": the id of pod " + node.podName()
               + " is not known, so it cannot run here. Set node.id.");
     }
@@ -90,16 +90,19 @@ final class PodBuilder {
   }
 
   /** Removes the listeners for which no test credentials exist. */
-  private void leaveOut() throws LocalException {
+  private void removeUnsupportedListeners() throws LocalException {
     for (String option : List.of("listeners", "advertised.listeners")) {
-      Optional<String> given = server.given(option);
+      Optional<String> given = server.bundleValue(option);
       if (given.isPresent()) {
-        server.replace(option, tried(given.get()), "there are no test credentials for the others");
+        server.replace(
+            option,
+            withoutUnsupportedListeners(given.get()),
+            "there are no test credentials for the others");
       }
     }
   }
 
-  private String tried(String listeners) {
+  private String withoutUnsupportedListeners(String listeners) {
     return Arrays.stream(listeners.split(",", -1))
         .filter(entry -> !credentials.isLeftOut(entry.split("://", 2)[0].strip()))
         .collect(Collectors.joining(","));
@@ -126,13 +129,13 @@ final class PodBuilder {
         write(paths.local(file.path()), text.get());
       }
     }
-    server.note();
+    server.reportOverrides();
     String text = server.text();
     Path file = node.readFile()
         .map(read -> paths.local(read.path()))
         .orElse(directory.resolve("server.properties"));
     write(file, text);
-    Map<String, String> environment = variables.askedBy(text);
+    Map<String, String> environment = variables.referencedBy(text);
     List<String> options = new JvmOptions(node, variables, paths, replacements)
         .of(settings, Files.createDirectories(directory.resolve("logs")), logging);
     FormatStep format =
@@ -155,7 +158,7 @@ final class PodBuilder {
   }
 
   private void noteFormat(FormatStep format) {
-    if (format.isOfEveryStart()) {
+    if (format.runsOnEveryStart()) {
       replacements.add(
           node.podName(),
           "format step",
@@ -175,7 +178,7 @@ final class PodBuilder {
 
   private List<Path> disks() throws LocalException {
     String given = server
-        .given("log.dirs")
+        .bundleValue("log.dirs")
         .or(() -> node.effective().withImageDefaults("log.dir").flatMap(NodeOption::value))
         .orElse("/tmp/kafka-logs");
     List<Path> logs = Arrays.stream(given.split(","))
@@ -190,7 +193,7 @@ final class PodBuilder {
     }
     server.replace("log.dirs", String.join(",", here), DISKS);
     Set<Path> disks = new LinkedHashSet<>(logs);
-    Optional<String> metadata = server.given("metadata.log.dir");
+    Optional<String> metadata = server.bundleValue("metadata.log.dir");
     if (metadata.isPresent() && !metadata.get().isBlank()) {
       Path local = paths.local(metadata.get().strip());
       disks.add(local);
@@ -203,7 +206,7 @@ final class PodBuilder {
   private void relocateOptions() throws LocalException {
     for (NodeOption fact : node.effective().all()) {
       if (!fact.name().equals("log.dir") && !server.isReplaced(fact.name())) {
-        String given = server.given(fact.name()).orElse("");
+        String given = server.bundleValue(fact.name()).orElse("");
         server.replace(fact.name(), paths.relocated(given), "files are in a directory of the pod");
       }
     }
@@ -242,7 +245,7 @@ final class PodBuilder {
    * from the bundle are never executed, so any other probe is emulated by a TCP check.
    */
   private Optional<Path> readiness() {
-    return InSyncProbe.decides(node)
+    return InSyncProbe.isUsedBy(node)
         ? Optional.of(directory.resolve("readiness"))
         : Optional.empty();
   }

@@ -17,7 +17,7 @@ import java.util.stream.Collectors;
  * other volumes under {@code volumes}, and paths outside any volume under {@code container}.
  */
 final class PodPaths {
-  private static final Set<String> MADE_OF_OBJECTS =
+  private static final Set<String> FILE_VOLUME_TYPES =
       Set.of("configMap", "secret", "projected", "downwardAPI");
 
   private final Workload workload;
@@ -46,7 +46,7 @@ final class PodPaths {
     if (mount.isEmpty()) {
       return below(directory.resolve("container"), path);
     }
-    if (MADE_OF_OBJECTS.contains(workload.volumeSource(mount.get().volume()))) {
+    if (FILE_VOLUME_TYPES.contains(workload.volumeSource(mount.get().volume()))) {
       return below(directory.resolve("files"), path);
     }
     Path volume = below(directory.resolve("volumes"), mount.get().volume());

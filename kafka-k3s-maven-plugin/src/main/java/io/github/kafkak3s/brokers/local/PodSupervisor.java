@@ -70,7 +70,7 @@ public final class PodSupervisor {
     }
     ParallelStart.start(List.<PodHandle>copyOf(started), PodHandle::start)
         .forEach((pod, refusal) -> pods.get(pod).refusal = refusal);
-    look();
+    poll();
   }
 
   /** Sends SIGTERM to a pod without waiting for it to exit. */
@@ -79,7 +79,7 @@ public final class PodSupervisor {
     terminated.isWanted = false;
     terminated.isStopping = true;
     pod.terminate();
-    look();
+    poll();
   }
 
   /** Kills pods (SIGKILL). */
@@ -88,7 +88,7 @@ public final class PodSupervisor {
       pods.get(pod).isWanted = false;
       pod.kill();
     }
-    look();
+    poll();
   }
 
   /**
@@ -96,14 +96,14 @@ public final class PodSupervisor {
    *
    * @return the pods that have failed since the last poll
    */
-  public List<PodHandle> tend() throws LocalException, InterruptedException {
+  public List<PodHandle> restartAndPoll() throws LocalException, InterruptedException {
     List<PodHandle> due = exited().stream()
         .filter(pod -> clock.getAsLong() >= pods.get(pod).restartAt)
         .toList();
     if (!due.isEmpty()) {
       start(due);
     }
-    return look();
+    return poll();
   }
 
   /**
@@ -111,7 +111,7 @@ public final class PodSupervisor {
    *
    * @return the pods that exited unexpectedly or whose format step failed since the last poll
    */
-  public List<PodHandle> look() {
+  public List<PodHandle> poll() {
     long now = clock.getAsLong();
     List<PodHandle> failed = new ArrayList<>();
     pods.forEach((pod, each) -> {

@@ -25,7 +25,7 @@ final class PodVariables {
   /**
    * Matches variables that would affect how processes run on the host, and so are not passed on.
    */
-  private static final Pattern OF_THE_MACHINE =
+  private static final Pattern HOST_VARIABLES =
       Pattern.compile("PATH|CLASSPATH|(LD|DYLD|JAVA|JDK|_JAVA)_.*");
 
   private final String address;
@@ -71,12 +71,12 @@ final class PodVariables {
   }
 
   /** Returns the variables that a properties file references through Kafka's config providers. */
-  Map<String, String> askedBy(String properties) {
+  Map<String, String> referencedBy(String properties) {
     Map<String, String> asked = new TreeMap<>();
     Matcher matcher = PROVIDED.matcher(properties);
     while (matcher.find()) {
       String name = matcher.group(1);
-      if (values.containsKey(name) && !OF_THE_MACHINE.matcher(name).matches()) {
+      if (values.containsKey(name) && !HOST_VARIABLES.matcher(name).matches()) {
         asked.put(name, values.get(name));
       }
     }

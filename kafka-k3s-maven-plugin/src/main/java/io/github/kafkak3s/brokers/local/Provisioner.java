@@ -68,16 +68,17 @@ public final class Provisioner {
     }
     Path client = cluster.clientProperties(cluster.clientListener());
     List<String> arguments = new ArrayList<>(List.of(file.toString(), client.toString()));
-    List<String> users = words(USER, state);
+    List<String> users = firstGroups(USER, state);
     if (!users.isEmpty()) {
-      arguments.addAll(cluster.admit(users, words(LOGIN, state).get(0)));
+      arguments.addAll(
+          cluster.createUserCredentials(users, firstGroups(LOGIN, state).get(0)));
     }
     return new Provisioner(
         cluster.startChild(PROGRAM, HEAP, arguments, first.log().resolveSibling("provision.log")));
   }
 
   /** Returns the first capture group of each match. */
-  private static List<String> words(Pattern line, String state) {
+  private static List<String> firstGroups(Pattern line, String state) {
     return line.matcher(state).results().map(found -> found.group(1)).toList();
   }
 

@@ -33,7 +33,7 @@ public final class RunDirectory implements AutoCloseable {
 
   private static final String HEADER = "A cluster of kafka-k3s runs, or ran, in this directory.";
   private static final String CLOSED = "closed";
-  private static final String ANOTHER =
+  private static final String USE_EMPTY_DIRECTORY_HELP =
       "Name an empty directory; mvn clean removes what a build has left.";
   private static final int MAX_BYTES = 1 << 20;
   // Lock a byte far past the text, so the owner stays readable on systems with mandatory locks.
@@ -72,7 +72,7 @@ public final class RunDirectory implements AutoCloseable {
       if (!isEmpty(path) && !Files.isRegularFile(file, LinkOption.NOFOLLOW_LINKS)) {
         throw new LocalException(
             "The directory " + path + " contains files, but no marker file of this plugin (" + MARK
-                + "), so it is left alone. " + ANOTHER);
+                + "), so it is left alone. " + USE_EMPTY_DIRECTORY_HELP);
       }
       RandomAccessFile mark = new RandomAccessFile(file.toFile(), "rw");
       try {
@@ -97,7 +97,8 @@ public final class RunDirectory implements AutoCloseable {
     }
     if (!lines.isEmpty() && !lines.get(0).equals(HEADER)) {
       throw new LocalException("The file " + path.resolve(MARK)
-          + " was not written by this plugin, so the directory is left alone. " + ANOTHER);
+          + " was not written by this plugin, so the directory is left alone. "
+          + USE_EMPTY_DIRECTORY_HELP);
     }
     if (!lines.contains(CLOSED) && Owner.of(lines).filter(Owner::isAlive).isPresent()) {
       throw inUse(path, lines);
@@ -194,7 +195,7 @@ public final class RunDirectory implements AutoCloseable {
    * without a marker would block the next run. Does nothing if another run has claimed the
    * directory.
    */
-  void removeRemains() {
+  void deleteLeftovers() {
     try {
       if (!Files.exists(path.resolve(MARK), LinkOption.NOFOLLOW_LINKS)) {
         delete(path);

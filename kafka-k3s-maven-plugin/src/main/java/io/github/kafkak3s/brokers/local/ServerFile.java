@@ -45,7 +45,7 @@ final class ServerFile {
   }
 
   /** Returns a property's value in the bundle, ignoring Kafka's default. */
-  Optional<String> given(String option) throws LocalException {
+  Optional<String> bundleValue(String option) throws LocalException {
     Optional<NodeOption> fact = node.effective().withImageDefaults(option);
     return fact.isEmpty() ? Optional.empty() : Optional.of(text(fact.get()));
   }
@@ -53,7 +53,7 @@ final class ServerFile {
   /** Returns a property's value with local overrides applied, ignoring Kafka's default. */
   Optional<String> current(String option) throws LocalException {
     Line line = replaced.get(option);
-    return line == null ? given(option) : Optional.of(line.value());
+    return line == null ? bundleValue(option) : Optional.of(line.value());
   }
 
   /** Returns whether a property is overridden locally. */
@@ -95,7 +95,7 @@ final class ServerFile {
   }
 
   /** Returns whether a listener is a controller listener. */
-  boolean isOfQuorum(ListenerAddress listener) throws LocalException {
+  boolean isControllerListener(ListenerAddress listener) throws LocalException {
     return has("controller.listener.names", listener.name())
         || node.listeners().stream()
             .anyMatch(each -> each.isController() && each.name().equals(listener.name()));
@@ -111,7 +111,7 @@ final class ServerFile {
   List<ListenerAddress> brokerListeners() throws LocalException {
     List<ListenerAddress> all = new ArrayList<>();
     for (ListenerAddress listener : listeners()) {
-      if (!isOfQuorum(listener)) {
+      if (!isControllerListener(listener)) {
         all.add(listener);
       }
     }
@@ -128,14 +128,14 @@ final class ServerFile {
   }
 
   /**
-   * Overrides a property; {@link #note} reports the change. If the property is already overridden,
-   * the original reason is kept.
+   * Overrides a property; {@link #reportOverrides} reports the change. If the property is already
+   * overridden, the original reason is kept.
    */
   void replace(String option, String value, String why) throws LocalException {
     Line before = replaced.get(option);
     if (before != null) {
       replaced.put(option, new Line(value, before.why()));
-    } else if (given(option).filter(value::equals).isEmpty()) {
+    } else if (bundleValue(option).filter(value::equals).isEmpty()) {
       replaced.put(option, new Line(value, why));
     }
   }
@@ -146,27 +146,27 @@ final class ServerFile {
   }
 
   /** Records the overrides as local changes. */
-  void note() throws LocalException {
+  void reportOverrides() throws LocalException {
     for (Map.Entry<String, Line> line : replaced.entrySet()) {
       if (!line.getValue().why().isEmpty()) {
         replacements.add(
             node.podName(),
             line.getKey(),
-            shown(line.getKey(), given(line.getKey()).orElse("")),
-            shown(line.getKey(), line.getValue().value()),
+            maskIfSecret(line.getKey(), bundleValue(line.getKey()).orElse("")),
+            maskIfSecret(line.getKey(), line.getValue().value()),
             line.getValue().why());
       }
     }
   }
 
   /** Returns a value for display in a report, with secrets masked. */
-  private String shown(String option, String value) {
+  private String maskIfSecret(String option, String value) {
     boolean isSecret = node.effective()
         .withImageDefaults(option)
         .flatMap(NodeOption::variable)
         .filter(Variable::isSecret)
         .isPresent();
-    return isSecret ? "(not shown)" : LocalChanges.shown(option, value);
+    return isSecret ? "(not shown)" : LocalChanges.maskIfSecret(option, value);
   }
 
   String text() throws LocalException {

@@ -121,7 +121,7 @@ final class SharedAddressNetwork implements Network {
   }
 
   /** Assigns the fixed ports to the client listeners. */
-  private void fix(List<ServerFile> pods, int first) throws LocalException {
+  private void assignFixedPorts(List<ServerFile> pods, int first) throws LocalException {
     Map<String, List<KafkaNode>> listeners = new LinkedHashMap<>();
     for (ServerFile pod : pods) {
       for (ListenerAddress each :
@@ -132,14 +132,14 @@ final class SharedAddressNetwork implements Network {
     int port = first;
     for (Map.Entry<String, List<KafkaNode>> listener : listeners.entrySet()) {
       for (KafkaNode node : listener.getValue()) {
-        take(port, "listener " + listener.getKey() + " of " + node.podName());
+        reserveFixedPort(port, "listener " + listener.getKey() + " of " + node.podName());
         ports.computeIfAbsent(node, each -> new LinkedHashMap<>()).put(listener.getKey(), port);
         port++;
       }
     }
   }
 
-  private void take(int port, String user) throws LocalException {
+  private void reserveFixedPort(int port, String user) throws LocalException {
     if (port > LAST_PORT) {
       throw new LocalException("No port is left for " + user + ": each broker takes the next one,"
           + " and " + LAST_PORT + " is the last. Start with a lower port.");
@@ -159,14 +159,14 @@ final class SharedAddressNetwork implements Network {
   @Override
   public void join(List<ServerFile> pods) throws LocalException {
     if (fixed.isPresent()) {
-      fix(pods, fixed.get().first());
+      assignFixedPorts(pods, fixed.get().first());
     }
     Map<Integer, Integer> quorum = new LinkedHashMap<>();
     for (ServerFile pod : pods) {
       listen(pod, quorum);
     }
     for (ServerFile pod : pods) {
-      findQuorum(pod, quorum);
+      rewriteQuorumAddresses(pod, quorum);
     }
   }
 
@@ -189,7 +189,7 @@ final class SharedAddressNetwork implements Network {
       if (pod.advertised(listener.name()).isPresent()) {
         advertised.add(new ListenerAddress(listener.name(), host, port).toString());
       }
-      if (pod.isOfQuorum(listener)) {
+      if (pod.isControllerListener(listener)) {
         quorum.putIfAbsent(pod.id(), port);
       }
     }
@@ -199,7 +199,8 @@ final class SharedAddressNetwork implements Network {
     }
   }
 
-  private void findQuorum(ServerFile pod, Map<Integer, Integer> quorum) throws LocalException {
+  private void rewriteQuorumAddresses(ServerFile pod, Map<Integer, Integer> quorum)
+      throws LocalException {
     List<String> voters = new ArrayList<>();
     for (Voter voter : pod.voters()) {
       Integer port = quorum.get(voter.id());

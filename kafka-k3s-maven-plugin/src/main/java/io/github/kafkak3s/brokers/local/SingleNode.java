@@ -37,7 +37,7 @@ final class SingleNode {
   static void apply(ServerFile pod, String address) throws LocalException {
     Optional<ListenerAddress> quorum = Optional.empty();
     for (ListenerAddress listener : pod.listeners()) {
-      if (quorum.isEmpty() && pod.isOfQuorum(listener)) {
+      if (quorum.isEmpty() && pod.isControllerListener(listener)) {
         quorum = Optional.of(listener);
       }
     }
@@ -46,7 +46,7 @@ final class SingleNode {
           pod.current("controller.listener.names").orElse(QUORUM).split(",")[0].strip();
       quorum = Optional.of(new ListenerAddress(name, "", QUORUM_PORT));
       pod.replace("listeners", pod.listenersText() + "," + quorum.get(), WHY);
-      askForCertificate(pod, name);
+      requestClientCertificate(pod, name);
     }
     if (!pod.isController() || !pod.isBroker()) {
       pod.replace("process.roles", "broker,controller", WHY);
@@ -55,21 +55,22 @@ final class SingleNode {
         "controller.quorum.voters",
         new Voter(pod.id(), address, quorum.get().port()).toString(),
         WHY);
-    NewQuorum.forgetDynamic(pod, WHY);
-    for (String option : counts(pod.node().effective())) {
+    NewQuorum.removeDynamicQuorumSettings(pod, WHY);
+    for (String option : replicaCountSettings(pod.node().effective())) {
       pod.replace(option, "1", WHY);
     }
   }
 
   /** Requests client certificates on an SSL controller listener, as the real controllers do. */
-  private static void askForCertificate(ServerFile pod, String quorum) throws LocalException {
+  private static void requestClientCertificate(ServerFile pod, String quorum)
+      throws LocalException {
     if (pod.has("listener.security.protocol.map", quorum + ":" + SecurityProtocol.SSL)) {
       pod.replace(ListenerOption.prefix(quorum) + "ssl.client.auth", "requested", WHY);
     }
   }
 
   /** Returns the replica count properties whose value, including Kafka's default, is above 1. */
-  private static List<String> counts(Options options) {
+  private static List<String> replicaCountSettings(Options options) {
     return Stream.concat(
             options.catalogue().options(OptionKind.BROKER).stream().map(KafkaOption::name),
             options.all().stream().map(NodeOption::name))

@@ -7,7 +7,7 @@ import static java.lang.Long.parseLong;
  * Other lines are ignored.
  */
 record ClientEvents(RecordLedger ledger, TimelineRecorder recorder) {
-  void hear(String[] line) {
+  void handle(String[] line) {
     switch (line[0]) {
       case "sent" -> ledger.sent(line[1], parseLong(line[2]), parseLong(line[3]));
       case "acked" ->
@@ -18,8 +18,8 @@ record ClientEvents(RecordLedger ledger, TimelineRecorder recorder) {
       case "read" -> ledger.read(line[1], (int) parseLong(line[2]));
       case "found" -> ledger.found(line[1], parseLong(line[2]));
       case "ended" -> recorder.problem("the " + line[1] + " has ended: " + line[2]);
-      case "quorum" -> recorder.leads((int) parseLong(line[2]), parseLong(line[1]));
-      case "followed" -> recorder.followed(parseLong(line[1]));
+      case "quorum" -> recorder.recordQuorumLeader((int) parseLong(line[2]), parseLong(line[1]));
+      case "followed" -> recorder.recordVotersCaughtUp(parseLong(line[1]));
       case "partition" ->
         recorder.partition(line[2], (int) parseLong(line[3]), line[4], line[5], parseLong(line[1]));
       default -> {

@@ -22,9 +22,10 @@ final class ClientProcess implements RehearsalClients, AutoCloseable {
   private final Path log;
   private final ClientEvents events;
   private final AtomicInteger numbers = new AtomicInteger();
-  private final Map<String, Asked> asked = new ConcurrentHashMap<>();
+  private final Map<String, PendingRequest> pendingRequests = new ConcurrentHashMap<>();
 
-  private record Asked(List<List<String>> rows, CompletableFuture<List<List<String>>> answer) {}
+  private record PendingRequest(
+      List<List<String>> rows, CompletableFuture<List<List<String>>> answer) {}
 
   /**
    * Attaches to a client process and starts reading its output.
@@ -46,8 +47,8 @@ final class ClientProcess implements RehearsalClients, AutoCloseable {
   public CompletableFuture<List<List<String>>> ask(
       long timeout, String verb, List<String> arguments) {
     String number = Integer.toString(numbers.incrementAndGet());
-    Asked asking = new Asked(new ArrayList<>(), new CompletableFuture<>());
-    asked.put(number, asking);
+    PendingRequest asking = new PendingRequest(new ArrayList<>(), new CompletableFuture<>());
+    pendingRequests.put(number, asking);
     List<String> fields = new ArrayList<>(List.of(number, Long.toString(timeout), verb));
     fields.addAll(arguments);
     try {
@@ -56,7 +57,7 @@ final class ClientProcess implements RehearsalClients, AutoCloseable {
         requests.flush();
       }
     } catch (IOException e) {
-      asking.answer().completeExceptionally(new Refused("the client has ended"));
+      asking.answer().completeExceptionally(new RequestFailedException("the client has ended"));
     }
     return asking.answer();
   }
@@ -64,29 +65,29 @@ final class ClientProcess implements RehearsalClients, AutoCloseable {
   private void pump() {
     try (BufferedReader reader = process.inputReader(StandardCharsets.UTF_8)) {
       for (String line = reader.readLine(); line != null; line = reader.readLine()) {
-        hear(line.split("\t", -1));
+        handleLine(line.split("\t", -1));
       }
     } catch (IOException | UncheckedIOException e) {
       // Treat a read error as the end of the process.
       process.destroyForcibly();
     } finally {
-      for (Asked each : asked.values()) {
-        each.answer().completeExceptionally(new Refused("the client has ended"));
+      for (PendingRequest each : pendingRequests.values()) {
+        each.answer().completeExceptionally(new RequestFailedException("the client has ended"));
       }
     }
   }
 
-  private void hear(String[] line) {
-    Asked asking = line.length > 1 ? asked.get(line[1]) : null;
+  private void handleLine(String[] line) {
+    PendingRequest asking = line.length > 1 ? pendingRequests.get(line[1]) : null;
     if (asking == null) {
-      events.hear(line);
+      events.handle(line);
       return;
     }
     switch (line[0]) {
       case "=" -> asking.rows().add(Arrays.asList(line).subList(2, line.length));
       case "." -> asking.answer().complete(asking.rows());
-      case "!" -> asking.answer().completeExceptionally(new Refused(line[2]));
-      default -> events.hear(line);
+      case "!" -> asking.answer().completeExceptionally(new RequestFailedException(line[2]));
+      default -> events.handle(line);
     }
   }
 

@@ -31,7 +31,7 @@ final class ClusterStart implements StepActions {
   private static final int MAX_FAILURES = 3;
 
   private final RehearsalContext context;
-  private Census census = Census.NONE;
+  private ClusterSnapshot snapshot = ClusterSnapshot.NONE;
 
   /**
    * A snapshot of the cluster as seen by a client.
@@ -41,12 +41,13 @@ final class ClusterStart implements StepActions {
    * @param brokers the connection error for each unfenced broker by ID; empty if it is reachable
    * @param refusal the error if no broker responded; otherwise empty
    */
-  record Census(
+  record ClusterSnapshot(
       int leader, Map<Integer, Long> voters, Map<Integer, String> brokers, String refusal) {
-    static final Census NONE = new Census(-1, Map.of(), Map.of(), "no broker has been asked");
+    static final ClusterSnapshot NONE =
+        new ClusterSnapshot(-1, Map.of(), Map.of(), "no broker has been asked");
 
     /** Returns the voters that have never fetched from the leader. */
-    List<Integer> silent() {
+    List<Integer> votersThatNeverFetched() {
       return voters.keySet().stream().filter(id -> voters.get(id) <= 0).toList();
     }
 
@@ -64,22 +65,22 @@ final class ClusterStart implements StepActions {
   }
 
   @Override
-  public Result run() throws TimeIsOver, LocalException, InterruptedException {
+  public Result run() throws RehearsalTimeoutException, LocalException, InterruptedException {
     long begin = context.now();
     start();
     boolean hasFormed = awaitFormed(begin + RehearsalContext.START_TIMEOUT);
-    List<String> details = new StartDiagnosis(context, census).sentences();
+    List<String> details = new StartDiagnosis(context, snapshot).sentences();
     String pods = NumberFormat.counted(context.pods().size(), "pod");
     String time = seconds(context.now() - begin);
     if (!hasFormed || !details.isEmpty()) {
       return new Result(false, pods + " did not form the cluster in " + time, details);
     }
-    String leader = context.recorder().name(census.leader());
+    String leader = context.recorder().name(snapshot.leader());
     return new Result(true, pods + " formed a cluster in " + time + ", led by " + leader, details);
   }
 
   /** Starts all workloads in parallel. With OrderedReady, each pod waits for its predecessor. */
-  private void start() throws TimeIsOver, LocalException, InterruptedException {
+  private void start() throws RehearsalTimeoutException, LocalException, InterruptedException {
     List<PodHandle> atOnce = new ArrayList<>();
     List<List<PodHandle>> inOrder = new ArrayList<>();
     context.workloads().forEach((workload, pods) -> {
@@ -90,7 +91,7 @@ final class ClusterStart implements StepActions {
         atOnce.addAll(pods);
       }
     });
-    context.does(
+    context.reportAction(
         Step.FORM,
         RehearsalContext.phrase(
             atOnce.stream().map(PodHandle::name).toList(), " starts", " start"));
@@ -101,7 +102,7 @@ final class ClusterStart implements StepActions {
       for (List<PodHandle> pods : inOrder) {
         if (pods.size() > 1 && context.supervisor().areReady(pods.subList(0, 1))) {
           pods.remove(0);
-          context.does(Step.FORM, pods.get(0).name() + " starts");
+          context.reportAction(Step.FORM, pods.get(0).name() + " starts");
           context.supervisor().start(pods.subList(0, 1));
         }
       }
@@ -113,7 +114,8 @@ final class ClusterStart implements StepActions {
         && !workload.object().node().textAt("spec", "podManagementPolicy").equals("Parallel");
   }
 
-  private boolean awaitFormed(long end) throws TimeIsOver, LocalException, InterruptedException {
+  private boolean awaitFormed(long end)
+      throws RehearsalTimeoutException, LocalException, InterruptedException {
     CompletableFuture<List<List<String>>> quorum = context.send(REQUEST_TIMEOUT, "quorum");
     CompletableFuture<List<List<String>>> cluster = context.send(REQUEST_TIMEOUT, "cluster");
     String last = "";
@@ -124,8 +126,8 @@ final class ClusterStart implements StepActions {
       if (!quorum.isDone() || !cluster.isDone()) {
         continue;
       }
-      census = census(quorum, cluster);
-      String news = census + " " + podStates();
+      snapshot = snapshot(quorum, cluster);
+      String news = snapshot + " " + podStates();
       quietSince = news.equals(last) ? quietSince : context.now();
       last = news;
       formedSince = isFormed() ? Math.min(formedSince, context.now()) : Long.MAX_VALUE;
@@ -152,7 +154,7 @@ final class ClusterStart implements StepActions {
         .toList();
   }
 
-  private static Census census(
+  private static ClusterSnapshot snapshot(
       CompletableFuture<List<List<String>>> quorum, CompletableFuture<List<List<String>>> cluster)
       throws InterruptedException {
     Map<Integer, String> brokers = new LinkedHashMap<>();
@@ -169,21 +171,21 @@ final class ClusterStart implements StepActions {
         // Offsets change constantly, so only record whether the voter has fetched at all.
         voters.put(Integer.valueOf(row.get(0)), Math.min(1, Long.parseLong(row.get(1))));
       }
-      return new Census(Integer.parseInt(rows.get(0).get(0)), voters, brokers, "");
-    } catch (RehearsalClients.Refused e) {
-      return new Census(-1, Map.of(), brokers, e.getMessage());
+      return new ClusterSnapshot(Integer.parseInt(rows.get(0).get(0)), voters, brokers, "");
+    } catch (RehearsalClients.RequestFailedException e) {
+      return new ClusterSnapshot(-1, Map.of(), brokers, e.getMessage());
     }
   }
 
   private boolean isFormed() {
-    return census.leader() >= 0
-        && census.silent().isEmpty()
-        && census.missing(context.brokers()).isEmpty()
+    return snapshot.leader() >= 0
+        && snapshot.votersThatNeverFetched().isEmpty()
+        && snapshot.missing(context.brokers()).isEmpty()
         && context.supervisor().areReady(context.pods());
   }
 
   /** Returns whether all brokers accept connections, which happens shortly after they register. */
   private boolean isReachable() {
-    return census.brokers().values().stream().allMatch(String::isEmpty);
+    return snapshot.brokers().values().stream().allMatch(String::isEmpty);
   }
 }

@@ -18,12 +18,12 @@ record DeclaredTopics(RehearsalContext context, Program provisioner, StepActions
   }
 
   @Override
-  public Result run() throws TimeIsOver, LocalException, InterruptedException {
+  public Result run() throws RehearsalTimeoutException, LocalException, InterruptedException {
     Optional<Provisioner> program = provisioner.start();
     if (program.isEmpty()) {
       return next.run();
     }
-    context.says(Step.TOPICS, "the declared topics are created");
+    context.reportProgress(Step.TOPICS, "the declared topics are created");
     context.await(TIMEOUT, program.get()::isDone);
     int changes;
     try {

@@ -10,30 +10,31 @@ record DeniedClients(RehearsalContext context) {
   private static final long TIMEOUT = 15_000;
 
   /** Describes each client that was accepted, or was rejected with an unexpected error. */
-  List<String> failures(String topic) throws TimeIsOver, LocalException, InterruptedException {
+  List<String> failures(String topic)
+      throws RehearsalTimeoutException, LocalException, InterruptedException {
     List<String> failures = new ArrayList<>();
     for (RefusedClient client : context.refusedClients()) {
-      context.says(Step.TOPICS, who(client));
+      context.reportProgress(Step.TOPICS, describe(client));
       try {
         List<String> row = context
             .ask(TIMEOUT, "refusal", client.properties().toString(), topic)
             .get(0);
         if (row.get(0).isEmpty()) {
-          failures.add(who(client) + " and is accepted instead of getting " + client.exception()
-              + ": every client can read and write");
+          failures.add(describe(client) + " and is accepted instead of getting "
+              + client.exception() + ": every client can read and write");
         } else if (!row.get(0).equals(client.exception())) {
-          failures.add(
-              who(client) + " and should get " + client.exception() + ", but gets " + row.get(1));
+          failures.add(describe(client) + " and should get " + client.exception() + ", but gets "
+              + row.get(1));
         }
-      } catch (RehearsalClients.Refused e) {
-        failures.add(who(client) + " and should get " + client.exception()
+      } catch (RehearsalClients.RequestFailedException e) {
+        failures.add(describe(client) + " and should get " + client.exception()
             + "; the answer is not known: " + e.getMessage());
       }
     }
     return failures;
   }
 
-  private static String who(RefusedClient client) {
+  private static String describe(RefusedClient client) {
     return "a client connects to listener " + client.listener() + " with " + client.what();
   }
 

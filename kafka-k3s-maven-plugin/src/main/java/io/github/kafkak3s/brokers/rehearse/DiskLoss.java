@@ -38,19 +38,19 @@ final class DiskLoss implements StepActions {
   }
 
   @Override
-  public Result run() throws TimeIsOver, LocalException, InterruptedException {
+  public Result run() throws RehearsalTimeoutException, LocalException, InterruptedException {
     if (!Verification.readAll(context, details)) {
       return new Result(false, "the acknowledged records could not be read beforehand", details);
     }
     known = context.ledger().traffic(context.now()).lost();
-    List<String> copies = lastCopies();
-    boolean isWell = copies.isEmpty() || loseCopies(copies);
-    isWell &= haveEmptyVoters();
+    List<String> copies = smallestReplicaSet();
+    boolean isWell = copies.isEmpty() || loseReplicas(copies);
+    isWell &= restartVotersWithEmptyDisks();
     return new Result(isWell, String.join("; ", summaries), details);
   }
 
   /** Returns the brokers of a partition whose replicas form a smallest failure that loses data. */
-  private List<String> lastCopies() {
+  private List<String> smallestReplicaSet() {
     Optional<Integer> size =
         model.smallestLoss().filter(each -> !each.cause().isQuorum()).map(MinimalFailure::size);
     return context.recorder().replicas().values().stream()
@@ -61,15 +61,15 @@ final class DiskLoss implements StepActions {
   }
 
   /** Destroys the disks of the given brokers and returns whether all guarantees held. */
-  private boolean loseCopies(List<String> copies)
-      throws TimeIsOver, LocalException, InterruptedException {
+  private boolean loseReplicas(List<String> copies)
+      throws RehearsalTimeoutException, LocalException, InterruptedException {
     List<PodHandle> pods = copies.stream().map(context::pod).toList();
     String event = LostDisks.event(copies);
-    context.does(Step.DISKS, event);
+    context.reportAction(Step.DISKS, event);
     context.supervisor().kill(pods);
-    LostDisks.giveBack(context, Step.DISKS, pods, copies);
+    LostDisks.restartPods(context, Step.DISKS, pods, copies);
     settle(context.pods());
-    Prediction claim = claim(
+    Prediction claim = recordPrediction(
         event,
         copies,
         guarantees.covering(Promise.DURABILITY, copies, model),
@@ -79,13 +79,14 @@ final class DiskLoss implements StepActions {
   }
 
   /** Restarts a majority of voters with empty disks and returns whether all records survived. */
-  private boolean haveEmptyVoters() throws TimeIsOver, LocalException, InterruptedException {
+  private boolean restartVotersWithEmptyDisks()
+      throws RehearsalTimeoutException, LocalException, InterruptedException {
     List<PodHandle> voters = model.voters().stream().map(context::pod).toList();
     List<PodHandle> empty = model.majority().stream().map(context::pod).toList();
     List<String> names = empty.stream().map(PodHandle::name).toList();
     String event =
         RehearsalContext.phrase(names, " comes", " come") + " back first, with empty disks";
-    context.does(Step.DISKS, event);
+    context.reportAction(Step.DISKS, event);
     context.supervisor().kill(voters);
     for (PodHandle pod : empty) {
       pod.detachDisks();
@@ -95,7 +96,7 @@ final class DiskLoss implements StepActions {
     details.addAll(refusals);
     boolean isRefused = !refusals.isEmpty();
     if (isRefused) {
-      context.does(
+      context.reportAction(
           Step.DISKS, "the disks of " + RehearsalContext.phrase(names) + " are attached again");
       context.supervisor().kill(empty);
       for (PodHandle pod : empty) {
@@ -106,7 +107,7 @@ final class DiskLoss implements StepActions {
     }
     context.supervisor().start(context.supervisor().stopped());
     settle(context.pods());
-    Prediction claim = claim(
+    Prediction claim = recordPrediction(
         event,
         names,
         Optional.of(Guarantees.NOTHING_ERASED),
@@ -117,19 +118,19 @@ final class DiskLoss implements StepActions {
 
   /** Waits until the pods are ready, then allows time for any data loss to happen. */
   private void settle(List<PodHandle> pods)
-      throws TimeIsOver, LocalException, InterruptedException {
+      throws RehearsalTimeoutException, LocalException, InterruptedException {
     context.await(RehearsalContext.START_TIMEOUT, () -> context.supervisor().areReady(pods));
     context.await(HEAD_START, () -> false);
   }
 
   /** Reads every partition and records how many records were lost since the previous check. */
-  private Prediction claim(
+  private Prediction recordPrediction(
       String event,
       List<String> pods,
       Optional<String> guarantee,
       Optional<Boolean> expected,
       String why)
-      throws TimeIsOver, LocalException, InterruptedException {
+      throws RehearsalTimeoutException, LocalException, InterruptedException {
     boolean isRead = Verification.readAll(context, details);
     Rehearsal.Traffic traffic = context.ledger().traffic(context.now());
     long gone = traffic.lost() - known;
@@ -146,7 +147,7 @@ final class DiskLoss implements StepActions {
         expected,
         isRead ? Optional.of(gone == 0) : Optional.empty(),
         figure);
-    context.claims().add(claim);
+    context.predictions().add(claim);
     return claim;
   }
 
@@ -158,6 +159,6 @@ final class DiskLoss implements StepActions {
     Optional<MinimalFailure> smallest = model.smallestLoss();
     return isRefused && smallest.filter(each -> each.cause().isQuorum()).isEmpty()
         ? smallest.map(each -> true)
-        : model.keepsWithout(empty, context.recorder().replicas());
+        : model.survivesDiskLoss(empty, context.recorder().replicas());
   }
 }

@@ -60,7 +60,7 @@ final class Expectation {
    * Returns the pods to kill to test a guarantee: the model's minimal failure, limited to the
    * number of failures that the guarantee tolerates. Empty if the model has no result.
    */
-  List<String> taken(Guarantee guarantee) {
+  List<String> podsToKill(Guarantee guarantee) {
     return smallest(guarantee).stream()
         .flatMap(smallest -> smallest.failed().stream())
         .limit(guarantee.failures())
@@ -72,14 +72,14 @@ final class Expectation {
    * Predicts whether a promise holds during a rolling update; empty if the model has no result.
    * Topic creation is not expected to work during the update.
    */
-  Optional<Boolean> holdsInRoll(Promise promise, int brokers) {
+  Optional<Boolean> holdsDuringRollingUpdate(Promise promise, int brokers) {
     return smallest(promise, Failure.ROLL)
         .filter(found -> found.cause().replicas() <= brokers)
         .map(found -> found.size() > 0);
   }
 
   /** Returns whether only simultaneous updates of several workloads break a promise. */
-  boolean isBrokenByRollsTogether(Promise promise) {
+  boolean isBrokenByConcurrentUpdates(Promise promise) {
     List<String> planned = smallest(promise, Failure.ROLL)
         .filter(found -> found.size() == 0)
         .map(MinimalFailure::planned)
@@ -119,14 +119,14 @@ final class Expectation {
             ? Optional.empty()
             : Optional.of(hasQuorum
                 && before.entrySet().stream()
-                    .allMatch(each -> left(each.getValue(), away)
+                    .allMatch(each -> survivingReplicas(each.getValue(), away)
                         >= topics.get(topic(each.getKey())).minIsr()));
       }
       case READS ->
         Optional.of(before.values().stream()
-            .allMatch(
-                each -> left(each, away) > 0 && (hasQuorum || !away.contains(each.leader()))));
-      case DURABILITY -> keepsWithout(away, before);
+            .allMatch(each ->
+                survivingReplicas(each, away) > 0 && (hasQuorum || !away.contains(each.leader()))));
+      case DURABILITY -> survivesDiskLoss(away, before);
     };
   }
 
@@ -136,7 +136,7 @@ final class Expectation {
    *
    * @param replicas the replica assignment of each partition
    */
-  Optional<Boolean> keepsWithout(Collection<String> lost, Map<String, Replicas> replicas) {
+  Optional<Boolean> survivesDiskLoss(Collection<String> lost, Map<String, Replicas> replicas) {
     Optional<MinimalFailure> smallest = smallestLoss();
     if (smallest.isEmpty() || lost.size() < smallest.get().size()) {
       return smallest.map(each -> true);
@@ -155,7 +155,7 @@ final class Expectation {
    * Predicts whether all acknowledged records survive if no disk is lost. Empty if unclean leader
    * election may be enabled.
    */
-  Optional<Boolean> keepsWhatIsAcknowledged() {
+  Optional<Boolean> keepsAcknowledgedRecords() {
     boolean isClean = nodes.stream()
         .allMatch(node -> node.declared()
             .flag("unclean.leader.election.enable")
@@ -184,7 +184,7 @@ final class Expectation {
     return voters.stream().filter(voter -> !away.contains(voter)).count() > voters.size() / 2;
   }
 
-  private static long left(Replicas replicas, Collection<String> away) {
+  private static long survivingReplicas(Replicas replicas, Collection<String> away) {
     return replicas.all().stream().filter(pod -> !away.contains(pod)).count();
   }
 

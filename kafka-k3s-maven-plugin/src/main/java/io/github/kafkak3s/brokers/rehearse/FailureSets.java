@@ -46,7 +46,7 @@ final class FailureSets {
     }
     guarantees.stream()
         .filter(each -> each.promise() != Promise.DURABILITY)
-        .forEach(each -> found.keep(model.taken(each)));
+        .forEach(each -> found.keep(model.podsToKill(each)));
     // Skip a disk set if another set already takes those pods down.
     disks.stream()
         .filter(set -> found.sets.stream().noneMatch(each -> each.containsAll(set)))
@@ -106,12 +106,12 @@ final class FailureSets {
   private Optional<List<String>> ofReplicas(Promise promise, Cause cause) {
     int lost = promise == Promise.READS ? cause.replicas() : cause.replicas() - cause.minIsr() + 1;
     return context.recorder().replicas().entrySet().stream()
-        .filter(each -> isOf(each, cause))
+        .filter(each -> matchesCause(each, cause))
         .map(each -> each.getValue().all().subList(0, lost))
         .findFirst();
   }
 
-  private boolean isOf(Map.Entry<String, Replicas> partition, Cause cause) {
+  private boolean matchesCause(Map.Entry<String, Replicas> partition, Cause cause) {
     RehearsalContext.Topic topic = context.topics().get(Expectation.topic(partition.getKey()));
     return topic != null
         && topic.replicas() == cause.replicas()

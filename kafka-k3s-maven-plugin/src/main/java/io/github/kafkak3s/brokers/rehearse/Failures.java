@@ -67,28 +67,28 @@ final class Failures implements StepActions {
   }
 
   @Override
-  public Result run() throws TimeIsOver, LocalException, InterruptedException {
+  public Result run() throws RehearsalTimeoutException, LocalException, InterruptedException {
     context.ledger().nextGap(context.now());
     boolean goesOn = true;
     int done = 0;
     List<List<String>> left = new ArrayList<>(sets);
     while (goesOn && !left.isEmpty()) {
-      List<String> away = away();
+      List<String> away = stoppedPods();
       // Prefer a set that includes all stopped pods, so that no restart is needed first.
       Optional<List<String>> more = left.stream()
           .filter(set -> set.containsAll(away) && set.size() > away.size())
           .findFirst();
       List<String> set = more.orElse(left.get(0));
       left.remove(set);
-      goesOn = more.isPresent() || giveBack();
+      goesOn = more.isPresent() || restartStoppedPods();
       if (goesOn) {
-        kill(set.stream().filter(pod -> !away().contains(pod)).toList());
+        kill(set.stream().filter(pod -> !stoppedPods().contains(pod)).toList());
         done++;
       }
     }
-    boolean staysAway = !next.isEmpty() && next.containsAll(away());
+    boolean staysAway = !next.isEmpty() && next.containsAll(stoppedPods());
     if (goesOn && !staysAway) {
-      giveBack();
+      restartStoppedPods();
     }
     RecordLedger.Gap gap = context.ledger().nextGap(context.now());
     String figure = "%s of %s %s killed, longest wait for an acknowledgement %s"
@@ -103,7 +103,7 @@ final class Failures implements StepActions {
         details);
   }
 
-  private List<String> away() {
+  private List<String> stoppedPods() {
     return context.supervisor().stopped().stream().map(PodHandle::name).toList();
   }
 
@@ -111,10 +111,11 @@ final class Failures implements StepActions {
    * Kills more pods, then waits until the cluster recovers or until Kafka's failure detection and
    * failover timeouts have expired.
    */
-  private void kill(List<String> names) throws TimeIsOver, LocalException, InterruptedException {
+  private void kill(List<String> names)
+      throws RehearsalTimeoutException, LocalException, InterruptedException {
     String event = RehearsalContext.phrase(names, " is killed", " are killed");
-    List<String> before = away();
-    context.does(step, event);
+    List<String> before = stoppedPods();
+    context.reportAction(step, event);
     context.supervisor().kill(names.stream().map(context::pod).toList());
     List<String> away = Stream.concat(before.stream(), names.stream()).sorted().toList();
     Map<String, Replicas> replicas = context.recorder().replicas();
@@ -125,10 +126,13 @@ final class Failures implements StepActions {
     String all = before.isEmpty()
         ? event
         : event + " while " + RehearsalContext.phrase(before, " is down", " are down");
-    absence.seen().forEach(promise -> claim(promise, all, absence, expected.apply(promise)));
+    absence
+        .observablePromises()
+        .forEach(promise -> recordPrediction(promise, all, absence, expected.apply(promise)));
   }
 
-  private void claim(Promise promise, String event, Outage absence, Optional<Boolean> expected) {
+  private void recordPrediction(
+      Promise promise, String event, Outage absence, Optional<Boolean> expected) {
     Prediction claim = new Prediction(
         promise,
         event,
@@ -136,8 +140,8 @@ final class Failures implements StepActions {
         guarantees.covering(promise, absence.away(), model),
         expected,
         Optional.of(absence.holds(promise)),
-        absence.figure(promise));
-    context.claims().add(claim);
+        absence.describeMeasurement(promise));
+    context.predictions().add(claim);
     if (claim.isBroken()) {
       details.add("%s stop when %s: %s".formatted(promise.word(), event, claim.figure()));
     }
@@ -150,14 +154,16 @@ final class Failures implements StepActions {
   }
 
   /** Restarts all stopped pods and returns whether the cluster fully recovers. */
-  private boolean giveBack() throws TimeIsOver, LocalException, InterruptedException {
+  private boolean restartStoppedPods()
+      throws RehearsalTimeoutException, LocalException, InterruptedException {
     List<PodHandle> away = context.supervisor().stopped();
     if (!away.isEmpty()) {
-      details.addAll(disks.giveBack(step, away));
+      details.addAll(disks.restartPods(step, away));
     }
-    boolean isWhole = context.awaitWhole();
+    boolean isWhole = context.awaitHealthy();
     if (!isWhole) {
-      details.add("after " + seconds(RehearsalContext.START_TIMEOUT) + " " + context.lacking());
+      details.add(
+          "after " + seconds(RehearsalContext.START_TIMEOUT) + " " + context.describeUnhealthy());
     }
     return isWhole;
   }

@@ -28,13 +28,13 @@ record Guarantees(List<Guarantee> written) {
   Optional<String> covering(Promise promise, List<String> pods, Expectation model) {
     return written.stream()
         .filter(each -> each.promise() == promise)
-        .filter(each -> each.failures() >= pods.size() || model.taken(each).containsAll(pods))
+        .filter(each -> each.failures() >= pods.size() || model.podsToKill(each).containsAll(pods))
         .map(Guarantees::text)
         .findFirst();
   }
 
   /** Describes each guarantee that the rehearsal cannot test. */
-  List<String> untried(Expectation model) {
+  List<String> untested(Expectation model) {
     List<String> untried = new ArrayList<>();
     for (Guarantee each : written) {
       if (each.promise() != Promise.DURABILITY && model.smallest(each).isEmpty()) {

@@ -27,7 +27,7 @@ final class LostDisks {
   private boolean isAnyReplaced;
 
   /** A set of pods that lost their disks together, with a note on how they restarted. */
-  private record Loss(List<String> pods, String howBack) {}
+  private record Loss(List<String> pods, String restartNote) {}
 
   /**
    * Creates an instance with no planned losses.
@@ -52,8 +52,8 @@ final class LostDisks {
       guarantees.written().stream()
           .filter(each -> each.promise() == Promise.DURABILITY)
           // If each failure affects only one pod, any set of that size will do.
-          .filter(each -> taken(each).size() > each.failures())
-          .forEach(each -> planned.add(taken(each)));
+          .filter(each -> affectedPods(each).size() > each.failures())
+          .forEach(each -> planned.add(affectedPods(each)));
       context.recorder().replicas().values().stream().limit(1).forEach(each -> plan(each.all()));
       // Prefer the active controller, which is killed anyway.
       plan(model.voters().stream()
@@ -88,7 +88,7 @@ final class LostDisks {
    *
    * @return a message for each pod that cannot start
    */
-  List<String> giveBack(Step step, List<PodHandle> away)
+  List<String> restartPods(Step step, List<PodHandle> away)
       throws LocalException, InterruptedException {
     List<String> names = away.stream().map(PodHandle::name).toList();
     List<String> lost = sets().stream()
@@ -97,9 +97,9 @@ final class LostDisks {
         .findFirst()
         .orElse(List.of());
     if (!lost.isEmpty()) {
-      context.does(step, event(lost));
+      context.reportAction(step, event(lost));
     }
-    List<String> refused = giveBack(context, step, away, lost);
+    List<String> refused = restartPods(context, step, away, lost);
     if (!lost.isEmpty()) {
       String howBack = "; " + RehearsalContext.phrase(refused, " formatted its", " formatted their")
           + " disk once reformat in kafka.yaml allowed it";
@@ -114,14 +114,14 @@ final class LostDisks {
    * @return the pods whose format step refused and that were restarted as if listed under
    *     {@code reformat} in kafka.yaml
    */
-  static List<String> giveBack(
+  static List<String> restartPods(
       RehearsalContext context, Step step, List<PodHandle> away, List<String> lost)
       throws LocalException, InterruptedException {
     for (String pod : lost) {
       context.pod(pod).loseDisks();
     }
     List<String> names = away.stream().map(PodHandle::name).toList();
-    context.does(step, RehearsalContext.phrase(names, " comes back", " come back"));
+    context.reportAction(step, RehearsalContext.phrase(names, " comes back", " come back"));
     context.supervisor().start(away);
     List<String> refused = lost.stream()
         .filter(pod -> context.supervisor().refusal(context.pod(pod)).isPresent())
@@ -130,7 +130,7 @@ final class LostDisks {
       PodHandle pod = context.pod(name);
       pod.allowFormat();
       context.supervisor().start(List.of(pod));
-      context.replaces(
+      context.recordDifference(
           List.of(name),
           "reformat",
           "",
@@ -153,7 +153,7 @@ final class LostDisks {
     boolean isVolatile =
         pod.node().logDirectories().stream().anyMatch(directory -> !directory.isPersistent());
     if (isVolatile) {
-      context.does(Step.ROLL, "the volumes of " + pod.name() + " are deleted with it");
+      context.reportAction(Step.ROLL, "the volumes of " + pod.name() + " are deleted with it");
       pod.loseDisks();
       isAnyReplaced = true;
     }
@@ -164,23 +164,24 @@ final class LostDisks {
    * result.
    */
   Optional<Boolean> expected() {
-    Optional<Boolean> isKept = model.keepsWhatIsAcknowledged();
+    Optional<Boolean> isKept = model.keepsAcknowledgedRecords();
     return !isAnyReplaced || isKept.isEmpty()
         ? isKept
-        : model.holdsInRoll(Promise.DURABILITY, context.brokers().size());
+        : model.holdsDuringRollingUpdate(Promise.DURABILITY, context.brokers().size());
   }
 
   /**
    * Returns the pods affected by a guarantee's failures, or an empty list if the cluster could not
    * recover from losing their disks.
    */
-  private List<String> taken(Guarantee guarantee) {
+  private List<String> affectedPods(Guarantee guarantee) {
     List<String> pods = model
         .smallest(guarantee)
         .filter(each -> each.size() > guarantee.failures())
-        .map(each -> model.taken(guarantee))
+        .map(each -> model.podsToKill(guarantee))
         .orElse(List.of());
-    boolean isSurvived = model.keepsWithout(pods, context.recorder().replicas()).orElse(false);
+    boolean isSurvived =
+        model.survivesDiskLoss(pods, context.recorder().replicas()).orElse(false);
     return isSurvived && model.isMinority(pods) ? pods : List.of();
   }
 
@@ -191,20 +192,20 @@ final class LostDisks {
    * @param figure a description of how many records were found
    * @param isEndTried whether a later step tests the loss of one more disk
    */
-  List<Prediction> claims(boolean holds, String figure, boolean isEndTried) {
+  List<Prediction> predictions(boolean holds, String figure, boolean isEndTried) {
     List<Prediction> claims = new ArrayList<>();
     for (Loss loss : losses) {
-      claims.add(claim(
+      claims.add(prediction(
           loss.pods(),
-          model.keepsWithout(loss.pods(), context.recorder().replicas()),
+          model.survivesDiskLoss(loss.pods(), context.recorder().replicas()),
           Optional.of(holds),
-          figure + loss.howBack()));
+          figure + loss.restartNote()));
     }
     if (isWanted && !isEndTried) {
       model
           .smallestLoss()
           .filter(each -> each.size() > 0)
-          .ifPresent(each -> claims.add(claim(
+          .ifPresent(each -> claims.add(prediction(
               each.pods(),
               Optional.of(false),
               Optional.empty(),
@@ -213,7 +214,7 @@ final class LostDisks {
     return claims;
   }
 
-  private Prediction claim(
+  private Prediction prediction(
       List<String> pods, Optional<Boolean> expected, Optional<Boolean> observed, String figure) {
     return new Prediction(
         Promise.DURABILITY,
@@ -230,16 +231,16 @@ final class LostDisks {
   }
 
   /** Describes each durability guarantee that no disk loss has tested. */
-  List<String> untried() {
+  List<String> untested() {
     return guarantees.written().stream()
         .filter(each -> each.promise() == Promise.DURABILITY)
-        .filter(each -> losses.stream().noneMatch(loss -> isAllOf(each, loss.pods())))
+        .filter(each -> losses.stream().noneMatch(loss -> coversGuarantee(each, loss.pods())))
         .map(each -> "the guarantee %s: %s".formatted(Guarantees.text(each), why(each)))
         .toList();
   }
 
-  private boolean isAllOf(Guarantee guarantee, List<String> lost) {
-    List<String> taken = taken(guarantee);
+  private boolean coversGuarantee(Guarantee guarantee, List<String> lost) {
+    List<String> taken = affectedPods(guarantee);
     return taken.size() > guarantee.failures()
         ? lost.containsAll(taken)
         : lost.size() >= guarantee.failures();
@@ -250,7 +251,7 @@ final class LostDisks {
     if (smallest.isPresent() && smallest.get().size() <= guarantee.failures()) {
       return "according to the model it does not hold, so only the disks step tests it";
     }
-    if (smallest.isPresent() && taken(guarantee).isEmpty()) {
+    if (smallest.isPresent() && affectedPods(guarantee).isEmpty()) {
       return "with so many disks lost, the controllers could not form their quorum again";
     }
     return "no disk was lost in the steps that ran";

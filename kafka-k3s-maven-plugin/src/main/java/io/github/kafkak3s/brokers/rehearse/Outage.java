@@ -53,7 +53,7 @@ final class Outage {
   }
 
   /** Updates the observations from the clients' latest progress. */
-  void look() {
+  void poll() {
     end = context.now();
     wereAllBrokersDown |= context.brokers().stream().noneMatch(context.supervisor()::isReady);
     unwritten = context.ledger().unwritten(begin);
@@ -79,22 +79,23 @@ final class Outage {
    *
    * @param enough how long to observe a promise that is predicted to break, in ms
    */
-  boolean isSeen(long enough) {
-    return seen().stream()
+  boolean isConclusive(long enough) {
+    return observablePromises().stream()
         .allMatch(promise ->
             holds(promise) || length() >= enough && !expected.apply(promise).orElse(true));
   }
 
   /** Observes the outage until the result is conclusive or {@code most} ms have passed. */
-  void watch(long enough, long most) throws TimeIsOver, LocalException, InterruptedException {
+  void watch(long enough, long most)
+      throws RehearsalTimeoutException, LocalException, InterruptedException {
     do {
       context.tick();
-      look();
-    } while (!isSeen(enough) && length() < most);
+      poll();
+    } while (!isConclusive(enough) && length() < most);
   }
 
   /** Returns the observable promises. Control cannot be tested while all brokers are down. */
-  List<Promise> seen() {
+  List<Promise> observablePromises() {
     return wereAllBrokersDown && !holds(Promise.CONTROL)
         ? List.of(Promise.WRITES, Promise.READS)
         : PROMISES;
@@ -106,7 +107,7 @@ final class Outage {
   }
 
   /** Describes the measurement for a promise. */
-  String figure(Promise promise) {
+  String describeMeasurement(Promise promise) {
     Long at = held.get(promise);
     if (promise == Promise.CONTROL) {
       return at == null

@@ -30,7 +30,7 @@ final class PodLog {
   private PodLog() {}
 
   /** Returns an explanation for each known message in a log; empty if the log is unreadable. */
-  static List<String> meanings(Path log) {
+  static List<String> explanations(Path log) {
     String end = LogText.last(log, END);
     return ALL.stream()
         .filter(known -> end.contains(known.words()))

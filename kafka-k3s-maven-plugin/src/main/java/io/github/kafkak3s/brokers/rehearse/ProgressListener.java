@@ -8,5 +8,5 @@ public interface ProgressListener {
    *
    * @param isMilestone whether the message is also printed in batch mode
    */
-  void says(String line, boolean isMilestone);
+  void onProgress(String line, boolean isMilestone);
 }

@@ -13,7 +13,7 @@ final class RecordLedger {
   /** The width of a latency bucket, in ms. */
   static final int BUCKET = 250;
 
-  private final Map<String, Account> ledger = new TreeMap<>();
+  private final Map<String, PartitionState> ledger = new TreeMap<>();
   private final TreeMap<Long, Timeline.Latency> buckets = new TreeMap<>();
   private String lastFailure = "";
   private Gap longest = Gap.NONE;
@@ -32,7 +32,7 @@ final class RecordLedger {
     }
   }
 
-  private static final class Account {
+  private static final class PartitionState {
     private final BitSet acknowledged = new BitSet();
     private final BitSet read = new BitSet();
     private final BitSet verified = new BitSet();
@@ -51,18 +51,18 @@ final class RecordLedger {
     }
   }
 
-  private Account of(String partition) {
-    return ledger.computeIfAbsent(partition, each -> new Account());
+  private PartitionState of(String partition) {
+    return ledger.computeIfAbsent(partition, each -> new PartitionState());
   }
 
   synchronized void sent(String partition, long number, long at) {
-    Account account = of(partition);
+    PartitionState account = of(partition);
     account.sent++;
     account.waiting.put(number, at);
   }
 
   synchronized void acknowledged(String partition, int number, long sentAt, long at) {
-    Account account = of(partition);
+    PartitionState account = of(partition);
     longest = longest.longer(account.gap(partition, at));
     account.waiting.remove((long) number);
     account.lastAnswer = at;
@@ -73,7 +73,7 @@ final class RecordLedger {
 
   synchronized void failed(String partition, int number, long at, String why) {
     lastFailure = why;
-    Account account = of(partition);
+    PartitionState account = of(partition);
     longest = longest.longer(account.gap(partition, at));
     account.waiting.remove((long) number);
     account.failed++;
@@ -99,7 +99,7 @@ final class RecordLedger {
 
   /** Records a successful read of a partition's oldest record, requested at the given time. */
   synchronized void found(String partition, long askedAt) {
-    Account account = of(partition);
+    PartitionState account = of(partition);
     account.found = Math.max(account.found, askedAt);
   }
 
@@ -108,7 +108,7 @@ final class RecordLedger {
    * {@code 0-17,19-20}.
    */
   synchronized void verified(String partition, String ranges) {
-    Account account = of(partition);
+    PartitionState account = of(partition);
     account.isVerified = true;
     account.verified.clear();
     for (String range : ranges.isEmpty() ? new String[0] : ranges.split(",")) {
@@ -153,7 +153,7 @@ final class RecordLedger {
 
   private Gap longestGap(long now) {
     Gap gap = longest;
-    for (Map.Entry<String, Account> each : ledger.entrySet()) {
+    for (Map.Entry<String, PartitionState> each : ledger.entrySet()) {
       gap = gap.longer(each.getValue().gap(each.getKey(), now));
     }
     return gap;
@@ -178,7 +178,7 @@ final class RecordLedger {
     long acknowledged = 0;
     long failed = 0;
     long read = 0;
-    for (Account each : ledger.values()) {
+    for (PartitionState each : ledger.values()) {
       BitSet all = (BitSet) each.read.clone();
       all.or(each.verified);
       sent += each.sent;

@@ -21,7 +21,7 @@ public record Rehearsal(
     String file,
     String cluster,
     String release,
-    List<Actor> pods,
+    List<PodInfo> pods,
     List<StepResult> steps,
     List<Prediction> claims,
     Traffic traffic,
@@ -36,7 +36,7 @@ public record Rehearsal(
    * @param roles the KRaft roles: {@code broker}, {@code controller} or both
    * @param workload the workload that owns the pod, such as {@code StatefulSet/kafka}
    */
-  public record Actor(String name, int id, List<String> roles, String workload) {}
+  public record PodInfo(String name, int id, List<String> roles, String workload) {}
 
   /**
    * Producer and consumer statistics for a rehearsal.

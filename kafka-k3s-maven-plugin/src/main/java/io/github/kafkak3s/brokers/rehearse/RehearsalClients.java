@@ -10,16 +10,17 @@ import java.util.concurrent.CompletableFuture;
  */
 interface RehearsalClients {
   /** Signals a failed request. The message contains the original exception's class and message. */
-  final class Refused extends Exception {
+  final class RequestFailedException extends Exception {
     private static final long serialVersionUID = 1;
 
-    Refused(String message) {
+    RequestFailedException(String message) {
       super(message);
     }
   }
 
   /**
-   * Sends a request. The future completes with rows of fields, or fails with {@link Refused}.
+   * Sends a request. The future completes with rows of fields, or fails with
+   * {@link RequestFailedException}.
    *
    * @param timeout how long the client keeps retrying, in ms
    */

@@ -37,7 +37,7 @@ record RehearsalContext(
     RehearsalClock clock,
     long limit,
     ProgressListener progress,
-    List<Prediction> claims,
+    List<Prediction> predictions,
     List<LocalChange> replacements,
     List<String> leftOut,
     List<RefusedClient> refusedClients,
@@ -96,28 +96,29 @@ record RehearsalContext(
     return clock.now();
   }
 
-  void says(Step step, String text) {
-    progress.says(step.word() + ": " + text, false);
+  void reportProgress(Step step, String text) {
+    progress.onProgress(step.word() + ": " + text, false);
   }
 
   /** Reports an action and marks it in the timeline. */
-  void does(Step step, String text) {
+  void reportAction(Step step, String text) {
     recorder.mark(text, clock.now());
-    says(step, text);
+    reportProgress(step, text);
   }
 
   /** Records a difference from the manifests; see {@link LocalChange}. */
-  void replaces(List<String> pods, String what, String from, String to, String why) {
+  void recordDifference(List<String> pods, String what, String from, String to, String why) {
     replacements.add(new LocalChange(pods, what, from, to, why));
   }
 
   /**
    * Sends a request to the clients and waits for the response, supervising the pods meanwhile.
    *
-   * @throws RehearsalClients.Refused if the request failed or timed out
+   * @throws RehearsalClients.RequestFailedException if the request failed or timed out
    */
   List<List<String>> ask(long timeout, String verb, String... arguments)
-      throws RehearsalClients.Refused, TimeIsOver, LocalException, InterruptedException {
+      throws RehearsalClients.RequestFailedException, RehearsalTimeoutException, LocalException,
+          InterruptedException {
     CompletableFuture<List<List<String>>> answer = send(timeout, verb, arguments);
     // The client enforces the timeout itself. Wait longer in case the machine is busy.
     await(2 * timeout + 5_000, answer::isDone);
@@ -130,16 +131,16 @@ record RehearsalContext(
 
   /** Returns the response of a completed request, or throws if it failed or is still pending. */
   static List<List<String>> answer(CompletableFuture<List<List<String>>> answer)
-      throws RehearsalClients.Refused, InterruptedException {
+      throws RehearsalClients.RequestFailedException, InterruptedException {
     if (!answer.isDone()) {
-      throw new RehearsalClients.Refused("no answer in time");
+      throw new RehearsalClients.RequestFailedException("no answer in time");
     }
     try {
       return answer.get();
     } catch (ExecutionException e) {
-      throw e.getCause() instanceof RehearsalClients.Refused refused
+      throw e.getCause() instanceof RehearsalClients.RequestFailedException refused
           ? refused
-          : new RehearsalClients.Refused(String.valueOf(e.getCause()));
+          : new RehearsalClients.RequestFailedException(String.valueOf(e.getCause()));
     }
   }
 
@@ -150,7 +151,7 @@ record RehearsalContext(
    * @return whether the condition became true
    */
   boolean await(long bound, BooleanSupplier done)
-      throws TimeIsOver, LocalException, InterruptedException {
+      throws RehearsalTimeoutException, LocalException, InterruptedException {
     long end = now() + bound;
     do {
       tick();
@@ -162,33 +163,34 @@ record RehearsalContext(
   }
 
   /** Sleeps briefly, restarts failed pods and checks the rehearsal's deadline. */
-  void tick() throws TimeIsOver, LocalException, InterruptedException {
+  void tick() throws RehearsalTimeoutException, LocalException, InterruptedException {
     clock.sleep(TICK);
     client.check();
-    supervisor.tend();
+    supervisor.restartAndPoll();
     if (now() > limit) {
-      throw new TimeIsOver();
+      throw new RehearsalTimeoutException();
     }
   }
 
   /** Waits until every pod is ready and every partition has all of its replicas in sync. */
-  boolean awaitWhole() throws TimeIsOver, LocalException, InterruptedException {
+  boolean awaitHealthy() throws RehearsalTimeoutException, LocalException, InterruptedException {
     return await(START_TIMEOUT, () -> supervisor.areReady(pods) && isInSync());
   }
 
   /** Returns whether every partition has all of its replicas in sync. */
   boolean isInSync() {
-    return recorder.replicas().values().stream().allMatch(TimelineRecorder.Replicas::isWhole);
+    return recorder.replicas().values().stream()
+        .allMatch(TimelineRecorder.Replicas::isFullyReplicated);
   }
 
   /** Describes pods that are not ready, or under-replicated partitions. */
-  String lacking() {
+  String describeUnhealthy() {
     List<String> names = pods.stream()
         .filter(pod -> !supervisor.isReady(pod))
         .map(PodHandle::name)
         .toList();
     List<String> partitions = recorder.replicas().entrySet().stream()
-        .filter(each -> !each.getValue().isWhole())
+        .filter(each -> !each.getValue().isFullyReplicated())
         .map(Map.Entry::getKey)
         .toList();
     return names.isEmpty()

@@ -100,7 +100,7 @@ public final class RehearsalRun {
         StepResult result = result(step, context.now());
         results.add(result);
         boolean isTried = result.outcome() != Outcome.SKIPPED;
-        context.progress().says(step.word() + ": " + result.summary(), isTried);
+        context.progress().onProgress(step.word() + ": " + result.summary(), isTried);
       }
     }
   }
@@ -113,33 +113,35 @@ public final class RehearsalRun {
       return new StepResult(
           step, from, from, outcome, "not tried: the time limit was reached", List.of());
     }
-    Optional<String> obstacle = obstacle(step);
+    Optional<String> obstacle = skipReason(step);
     return obstacle.isPresent()
         ? new StepResult(step, from, from, Outcome.SKIPPED, obstacle.get(), List.of())
-        : carryOut(step, from);
+        : runStep(step, from);
   }
 
-  private StepResult carryOut(Step step, long from) throws LocalException, InterruptedException {
+  private StepResult runStep(Step step, long from) throws LocalException, InterruptedException {
     context.recorder().mark(step.word(), from);
     try {
-      StepActions.Result result = act(step).run();
+      StepActions.Result result = actionsFor(step).run();
       List<String> problems = context.recorder().nextProblems();
       List<String> details = new ArrayList<>(result.details());
       details.addAll(problems);
       Outcome outcome = result.hasPassed() && problems.isEmpty() ? Outcome.PASSED : Outcome.FAILED;
       return new StepResult(step, from, context.now(), outcome, result.summary(), details);
-    } catch (TimeIsOver e) {
+    } catch (RehearsalTimeoutException e) {
       return new StepResult(
           step,
           from,
           context.now(),
           Outcome.UNFINISHED,
           "not finished within the time limit of " + seconds(settings.limit().toMillis()),
-          context.supervisor().areReady(context.pods()) ? List.of() : List.of(context.lacking()));
+          context.supervisor().areReady(context.pods())
+              ? List.of()
+              : List.of(context.describeUnhealthy()));
     }
   }
 
-  private StepActions act(Step step) {
+  private StepActions actionsFor(Step step) {
     return switch (step) {
       case FORM -> new ClusterStart(context);
       case TOPICS -> new DeclaredTopics(context, provisioner, new TopicSetup(context));
@@ -164,7 +166,7 @@ public final class RehearsalRun {
     return new Failures(context, step, model, guarantees, disks, sets, next);
   }
 
-  private Optional<String> obstacle(Step step) {
+  private Optional<String> skipReason(Step step) {
     if (step != Step.FORM && results.get(0).outcome() == Outcome.FAILED) {
       return Optional.of("not tried, because the cluster did not form");
     }
@@ -183,7 +185,7 @@ public final class RehearsalRun {
     };
     return context.supervisor().areReady(needed)
         ? Optional.empty()
-        : Optional.of("not tried, because " + context.lacking());
+        : Optional.of("not tried, because " + context.describeUnhealthy());
   }
 
   /** Builds the result of the rehearsal. */
@@ -193,8 +195,8 @@ public final class RehearsalRun {
     allReplacements.addAll(context.replacements());
     List<String> allLeftOut = new ArrayList<>(leftOut);
     allLeftOut.addAll(context.leftOut());
-    allLeftOut.addAll(guarantees.untried(model));
-    allLeftOut.addAll(disks.untried());
+    allLeftOut.addAll(guarantees.untested(model));
+    allLeftOut.addAll(disks.untested());
     if (cluster.release().has(Threshold.SHARE_GROUPS)) {
       allLeftOut.add("share groups: only the replicas of their topic are tested");
     }
@@ -204,16 +206,16 @@ public final class RehearsalRun {
         cluster.release().version(),
         context.pods().stream().map(RehearsalRun::actor).toList(),
         results,
-        context.claims(),
+        context.predictions(),
         context.ledger().traffic(context.now()),
         context.recorder().timeline(context.ledger().latencies()),
         allReplacements,
         allLeftOut);
   }
 
-  private static Rehearsal.Actor actor(PodHandle pod) {
+  private static Rehearsal.PodInfo actor(PodHandle pod) {
     KafkaNode node = pod.node();
-    return new Rehearsal.Actor(
+    return new Rehearsal.PodInfo(
         pod.name(),
         pod.id(),
         node.roles().stream().map(Role::word).sorted().toList(),

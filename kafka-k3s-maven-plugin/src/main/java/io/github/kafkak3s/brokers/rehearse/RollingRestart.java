@@ -20,7 +20,7 @@ import java.util.stream.Stream;
  * down, with all workloads in parallel. PodDisruptionBudgets do not apply to updates.
  */
 final class RollingRestart implements StepActions {
-  private static final long ENOUGH = 2_500;
+  private static final long OBSERVATION_MILLIS = 2_500;
   private static final long MAX_DOWN = 15_000;
   private static final int GRACE_SECONDS = 30;
 
@@ -29,8 +29,8 @@ final class RollingRestart implements StepActions {
   private final LostDisks disks;
   private final boolean isTogether;
   private final boolean isPromised;
-  private final List<Lane> lanes = new ArrayList<>();
-  private final List<Turn> turns = new ArrayList<>();
+  private final List<WorkloadRollout> lanes = new ArrayList<>();
+  private final List<PodReplacement> turns = new ArrayList<>();
   private final List<String> details = new ArrayList<>();
 
   private enum Phase {
@@ -42,13 +42,13 @@ final class RollingRestart implements StepActions {
   }
 
   /** The progress of one workload's rolling update. */
-  private static final class Lane {
+  private static final class WorkloadRollout {
     private final List<PodHandle> left;
     private final int atOnce;
     private final long minReady;
-    private final List<Turn> turns = new ArrayList<>();
+    private final List<PodReplacement> turns = new ArrayList<>();
 
-    private Lane(Workload workload, List<PodHandle> pods) {
+    private WorkloadRollout(Workload workload, List<PodHandle> pods) {
       left = new ArrayList<>(pods);
       Collections.reverse(left);
       atOnce = RollingUpdate.podsAtOnce(workload);
@@ -61,13 +61,13 @@ final class RollingRestart implements StepActions {
   }
 
   /** The progress of one pod's replacement. */
-  private static final class Turn {
+  private static final class PodReplacement {
     private final PodHandle pod;
     private Phase phase = Phase.ENDING;
     private long since;
-    private Outage absence;
+    private Outage outage;
 
-    private Turn(PodHandle pod, long since) {
+    private PodReplacement(PodHandle pod, long since) {
       this.pod = pod;
       this.since = since;
     }
@@ -88,30 +88,30 @@ final class RollingRestart implements StepActions {
     this.model = model;
     this.disks = disks;
     // kubectl apply updates several workloads at the same time.
-    this.isTogether = model.isBrokenByRollsTogether(Promise.WRITES);
+    this.isTogether = model.isBrokenByConcurrentUpdates(Promise.WRITES);
     this.isPromised = context.brokers().size() > 1 && !isTogether;
   }
 
   private Optional<Boolean> expected(Promise promise) {
-    return model.holdsInRoll(promise, context.brokers().size());
+    return model.holdsDuringRollingUpdate(promise, context.brokers().size());
   }
 
   @Override
-  public Result run() throws TimeIsOver, LocalException, InterruptedException {
+  public Result run() throws RehearsalTimeoutException, LocalException, InterruptedException {
     context.workloads().forEach(this::add);
     context.ledger().nextGap(context.now());
     long begin = context.now();
     while (lanes.stream().anyMatch(lane -> !lane.isDone()) && details.isEmpty()) {
       context.tick();
-      for (Lane lane : lanes) {
+      for (WorkloadRollout lane : lanes) {
         advance(lane);
       }
     }
-    if (!context.awaitWhole()) {
-      details.add(context.lacking());
+    if (!context.awaitHealthy()) {
+      details.add(context.describeUnhealthy());
     }
     RecordLedger.Gap gap = context.ledger().nextGap(context.now());
-    claim(gap);
+    recordPredictions(gap);
     String figure = "%s of %s pods replaced in %s, longest wait for an acknowledgement %s"
         .formatted(
             turns.stream().filter(turn -> turn.phase == Phase.DONE).count(),
@@ -119,7 +119,7 @@ final class RollingRestart implements StepActions {
             seconds(context.now() - begin),
             seconds(gap.length()));
     boolean hasPassed = details.isEmpty();
-    if (isTogether && absences().anyMatch(each -> !each.holds(Promise.WRITES))) {
+    if (isTogether && outages().anyMatch(each -> !each.holds(Promise.WRITES))) {
       details.add(
           "writes stop when all workloads are updated at once, since too many replicas are down"
               + " together: apply changes to one workload after the other");
@@ -127,12 +127,12 @@ final class RollingRestart implements StepActions {
     return new Result(hasPassed, figure, details);
   }
 
-  private Stream<Outage> absences() {
-    return turns.stream().map(turn -> turn.absence).filter(each -> each != null);
+  private Stream<Outage> outages() {
+    return turns.stream().map(turn -> turn.outage).filter(each -> each != null);
   }
 
   private void add(Workload workload, List<PodHandle> pods) {
-    Lane lane = new Lane(workload, pods);
+    WorkloadRollout lane = new WorkloadRollout(workload, pods);
     String name = workload.object().kind() + "/" + workload.object().name();
     List<String> names = pods.stream().map(PodHandle::name).toList();
     if (lane.atOnce == 0) {
@@ -144,7 +144,7 @@ final class RollingRestart implements StepActions {
     }
     lanes.add(lane);
     if (lane.minReady > 0) {
-      context.replaces(
+      context.recordDifference(
           names,
           "minReadySeconds",
           Long.toString(lane.minReady / 1_000),
@@ -152,7 +152,7 @@ final class RollingRestart implements StepActions {
           "waiting longer would show nothing more");
     }
     Probe.of(pods.get(0).node().container(), "readinessProbe")
-        .ifPresent(probe -> context.replaces(
+        .ifPresent(probe -> context.recordDifference(
             names,
             "readinessProbe.periodSeconds",
             Integer.toString(probe.number("periodSeconds")),
@@ -164,39 +164,41 @@ final class RollingRestart implements StepActions {
     return 1_000L * (seconds.matches("[0-9]{1,6}") ? Integer.parseInt(seconds) : otherwise);
   }
 
-  private void advance(Lane lane) throws LocalException, InterruptedException {
-    for (Turn turn : lane.turns) {
+  private void advance(WorkloadRollout lane) throws LocalException, InterruptedException {
+    for (PodReplacement turn : lane.turns) {
       advance(lane, turn);
     }
     lane.turns.removeIf(turn -> turn.phase == Phase.DONE);
     while (lane.turns.size() < lane.atOnce && !lane.left.isEmpty() && details.isEmpty()) {
-      Turn turn = new Turn(lane.left.remove(0), context.now());
+      PodReplacement turn = new PodReplacement(lane.left.remove(0), context.now());
       lane.turns.add(turn);
       turns.add(turn);
-      context.does(Step.ROLL, turn.pod.name() + " is ended");
+      context.reportAction(Step.ROLL, turn.pod.name() + " is ended");
       context.supervisor().terminate(turn.pod);
     }
   }
 
-  private void advance(Lane lane, Turn turn) throws LocalException, InterruptedException {
+  private void advance(WorkloadRollout lane, PodReplacement turn)
+      throws LocalException, InterruptedException {
     long now = context.now();
     long length = now - turn.since;
     switch (turn.phase) {
       case ENDING -> {
         if (turn.pod.state() == State.DOWN || length > turn.grace()) {
           if (turn.pod.state() != State.DOWN) {
-            context.does(Step.ROLL, turn.pod.name() + " is killed: its grace period is over");
+            context.reportAction(
+                Step.ROLL, turn.pod.name() + " is killed: its grace period is over");
             context.supervisor().kill(List.of(turn.pod));
           }
-          turn.absence = new Outage(context, List.of(turn.pod.name()), this::expected);
+          turn.outage = new Outage(context, List.of(turn.pod.name()), this::expected);
           turn.enter(Phase.AWAY, now);
         }
       }
       case AWAY -> {
-        turn.absence.look();
-        if (turn.absence.isSeen(ENOUGH) || length > MAX_DOWN) {
+        turn.outage.poll();
+        if (turn.outage.isConclusive(OBSERVATION_MILLIS) || length > MAX_DOWN) {
           disks.replace(turn.pod);
-          context.does(Step.ROLL, turn.pod.name() + " starts again");
+          context.reportAction(Step.ROLL, turn.pod.name() + " starts again");
           context.supervisor().start(List.of(turn.pod));
           turn.enter(Phase.STARTING, now);
         }
@@ -206,11 +208,12 @@ final class RollingRestart implements StepActions {
           turn.enter(Phase.SETTLING, now);
         } else if (length > RehearsalContext.START_TIMEOUT) {
           details.add("%s is not ready %s after its start%s"
-              .formatted(turn.pod.name(), seconds(length), words(turn.pod)));
+              .formatted(turn.pod.name(), seconds(length), errorSuffix(turn.pod)));
         }
       }
       case SETTLING -> {
-        boolean isBack = context.isInSync() && context.recorder().isFollowedSince(turn.since);
+        boolean isBack =
+            context.isInSync() && context.recorder().haveVotersCaughtUpSince(turn.since);
         if (isBack || length >= lane.minReady) {
           turn.enter(Phase.DONE, now);
         }
@@ -219,15 +222,15 @@ final class RollingRestart implements StepActions {
     }
   }
 
-  private static String words(PodHandle pod) {
+  private static String errorSuffix(PodHandle pod) {
     List<String> errors = pod.lastErrors();
     return errors.isEmpty() ? "" : ": " + String.join("; ", errors);
   }
 
-  private void claim(RecordLedger.Gap gap) {
+  private void recordPredictions(RecordLedger.Gap gap) {
     for (Promise promise : Outage.PROMISES) {
       List<Outage> seen =
-          absences().filter(each -> each.seen().contains(promise)).toList();
+          outages().filter(each -> each.observablePromises().contains(promise)).toList();
       Optional<Outage> worst =
           seen.stream().filter(each -> !each.holds(promise)).findFirst();
       Prediction claim = new Prediction(
@@ -238,7 +241,7 @@ final class RollingRestart implements StepActions {
           expected(promise),
           seen.isEmpty() ? Optional.empty() : Optional.of(worst.isEmpty()),
           seen.isEmpty() ? "no broker was left to ask" : figure(promise, worst, gap));
-      context.claims().add(claim);
+      context.predictions().add(claim);
       if (claim.isBroken()) {
         details.add(promise.word() + " stopped while "
             + worst.orElseThrow().away().get(0) + " was replaced: " + claim.figure());
@@ -252,7 +255,7 @@ final class RollingRestart implements StepActions {
         .map(each -> "while %s was down, %s%s"
             .formatted(
                 each.away().get(0),
-                each.figure(promise),
+                each.describeMeasurement(promise),
                 promise == Promise.WRITES ? ", " + stall : ""))
         .orElse(promise == Promise.WRITES ? stall : "continued while each pod was down");
   }

@@ -2,7 +2,7 @@ package io.github.kafkak3s.brokers.rehearse;
 
 import io.github.kafkak3s.brokers.local.PodHandle;
 import io.github.kafkak3s.brokers.local.PodSupervisor;
-import io.github.kafkak3s.brokers.rehearse.ClusterStart.Census;
+import io.github.kafkak3s.brokers.rehearse.ClusterStart.ClusterSnapshot;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.LinkedHashMap;
@@ -17,10 +17,10 @@ import java.util.stream.Collectors;
 /** Explains why a cluster failed to form. */
 final class StartDiagnosis {
   private final RehearsalContext context;
-  private final Census census;
+  private final ClusterSnapshot census;
   private final List<String> sentences = new ArrayList<>();
 
-  StartDiagnosis(RehearsalContext context, Census census) {
+  StartDiagnosis(RehearsalContext context, ClusterSnapshot census) {
     this.context = context;
     this.census = census;
   }
@@ -30,15 +30,15 @@ final class StartDiagnosis {
    * if the cluster formed.
    */
   List<String> sentences() {
-    seeIds();
-    seeVoters();
-    seeQuorum();
-    seeBrokers();
-    context.pods().forEach(this::seePod);
+    checkIds();
+    checkVoters();
+    checkQuorum();
+    checkBrokers();
+    context.pods().forEach(this::checkPod);
     return List.copyOf(sentences);
   }
 
-  private void seeIds() {
+  private void checkIds() {
     Map<Integer, List<String>> byId = new TreeMap<>();
     for (PodHandle pod : context.pods()) {
       byId.computeIfAbsent(pod.id(), each -> new ArrayList<>()).add(pod.name());
@@ -51,7 +51,7 @@ final class StartDiagnosis {
     });
   }
 
-  private void seeVoters() {
+  private void checkVoters() {
     Map<Set<Integer>, List<String>> byVoters = new LinkedHashMap<>();
     for (PodHandle pod : context.pods()) {
       Set<Integer> voters = pod.node().voters().map(each -> each.ids()).orElse(Set.of());
@@ -80,16 +80,16 @@ final class StartDiagnosis {
     return new TreeSet<>(numbers).stream().map(String::valueOf).collect(Collectors.joining(", "));
   }
 
-  private void seeQuorum() {
+  private void checkQuorum() {
     if (census.leader() < 0) {
       sentences.add("no broker reports a quorum with a leader: " + census.refusal());
-    } else if (!census.silent().isEmpty()) {
+    } else if (!census.votersThatNeverFetched().isEmpty()) {
       sentences.add("node %s leads the quorum, but these voters have never fetched from it: %s"
-          .formatted(census.leader(), numbers(census.silent())));
+          .formatted(census.leader(), numbers(census.votersThatNeverFetched())));
     }
   }
 
-  private void seeBrokers() {
+  private void checkBrokers() {
     List<Integer> missing = census.missing(context.brokers());
     if (!missing.isEmpty()) {
       sentences.add("brokers that are registered and ready: %s; missing: %s"
@@ -104,11 +104,11 @@ final class StartDiagnosis {
     });
   }
 
-  private void seePod(PodHandle pod) {
+  private void checkPod(PodHandle pod) {
     PodSupervisor supervisor = context.supervisor();
     Optional<String> refusal = supervisor.refusal(pod);
     boolean isReady = supervisor.isReady(pod);
-    List<String> meanings = PodLog.meanings(pod.log());
+    List<String> meanings = PodLog.explanations(pod.log());
     if (isReady && (sentences.isEmpty() || meanings.isEmpty())) {
       return;
     }

@@ -15,5 +15,5 @@ interface StepActions {
    */
   record Result(boolean hasPassed, String summary, List<String> details) {}
 
-  Result run() throws TimeIsOver, LocalException, InterruptedException;
+  Result run() throws RehearsalTimeoutException, LocalException, InterruptedException;
 }

@@ -25,7 +25,7 @@ final class TimelineRecorder {
 
   /** The replicas of a partition, as pod names. The leader is empty if the partition is offline. */
   record Replicas(String leader, List<String> all, List<String> inSync) {
-    boolean isWhole() {
+    boolean isFullyReplicated() {
       return !leader.isEmpty() && inSync.size() == all.size();
     }
   }
@@ -63,7 +63,7 @@ final class TimelineRecorder {
   }
 
   /** Records the quorum leader's ID, or -1 if the quorum has no leader. */
-  synchronized void leads(int id, long at) {
+  synchronized void recordQuorumLeader(int id, long at) {
     leaders.add(new Leader(at, id < 0 ? "" : names.apply(id)));
   }
 
@@ -73,12 +73,12 @@ final class TimelineRecorder {
   }
 
   /** Records that every voter had caught up with the quorum's leader. */
-  synchronized void followed(long at) {
+  synchronized void recordVotersCaughtUp(long at) {
     followedAt = Math.max(followedAt, at);
   }
 
   /** Returns whether all voters have caught up with the leader since the given time. */
-  synchronized boolean isFollowedSince(long since) {
+  synchronized boolean haveVotersCaughtUpSince(long since) {
     return followedAt >= since;
   }
 

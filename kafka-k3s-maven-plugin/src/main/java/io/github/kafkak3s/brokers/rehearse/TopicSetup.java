@@ -39,17 +39,17 @@ final class TopicSetup implements StepActions {
    * @param minIsr the effective {@code min.insync.replicas}, capped at the replication factor
    * @param source the config source that Kafka reports for that value
    */
-  private record Made(int partitions, int replicas, int minIsr, String source) {
-    static Made of(List<String> row) {
+  private record CreatedTopic(int partitions, int replicas, int minIsr, String source) {
+    static CreatedTopic of(List<String> row) {
       int replicas = Integer.parseInt(row.get(1));
-      return new Made(
+      return new CreatedTopic(
           Integer.parseInt(row.get(0)),
           replicas,
           Math.min(replicas, Integer.parseInt(row.get(2))),
           row.get(3));
     }
 
-    String words() {
+    String description() {
       return counted(replicas, "replica") + ", min.insync.replicas " + minIsr;
     }
   }
@@ -59,20 +59,20 @@ final class TopicSetup implements StepActions {
   }
 
   @Override
-  public Result run() throws TimeIsOver, LocalException, InterruptedException {
+  public Result run() throws RehearsalTimeoutException, LocalException, InterruptedException {
     Optional<List<Topics>> settings = Topics.of(context.cluster(), Optional.empty());
-    makeDefault(settings);
+    createDefaultTopic(settings);
     for (Topics each : settings.orElse(List.of())) {
       // Do not retry the default settings if they have already failed.
       boolean isTried = context.topics().isEmpty() && each.name().equals(Topics.DEFAULT);
       if (!isTried && !isMade(each)) {
-        makeLike(each);
+        createTopicLike(each);
       }
     }
     if (context.topics().isEmpty()) {
       return new Result(false, "no topic could be created", details);
     }
-    List<Use> uses = use();
+    List<InternalTopicCheck> uses = startInternalTopicChecks();
     begin();
     finish(uses);
     DeniedClients refusals = new DeniedClients(context);
@@ -93,23 +93,23 @@ final class TopicSetup implements StepActions {
   }
 
   /** Returns the partition count that makes each broker lead one partition. */
-  private String spread() {
+  private String partitionCount() {
     return Integer.toString(context.brokers().size());
   }
 
-  private void makeDefault(Optional<List<Topics>> settings)
-      throws TimeIsOver, LocalException, InterruptedException {
+  private void createDefaultTopic(Optional<List<Topics>> settings)
+      throws RehearsalTimeoutException, LocalException, InterruptedException {
     Optional<Topics> model = settings.flatMap(
         all -> all.stream().filter(each -> each.name().equals(Topics.DEFAULT)).findFirst());
-    context.says(Step.TOPICS, "a topic is created with the cluster's defaults");
+    context.reportProgress(Step.TOPICS, "a topic is created with the cluster's defaults");
     try {
-      Made topic =
-          Made.of(context.ask(LONG_TIMEOUT, "create", TOPIC, spread(), "-1").get(0));
+      CreatedTopic topic = CreatedTopic.of(
+          context.ask(LONG_TIMEOUT, "create", TOPIC, partitionCount(), "-1").get(0));
       keep(TOPIC, topic, model.map(Topics::minIsr).orElse(topic.minIsr()));
       compare(topic, model);
-    } catch (RehearsalClients.Refused e) {
+    } catch (RehearsalClients.RequestFailedException e) {
       details.add("a topic with the cluster's defaults cannot be created: " + e.getMessage());
-      claim(
+      recordPrediction(
           "a topic is created with the defaults",
           model.map(each -> each.replicas() <= context.brokers().size()),
           false,
@@ -117,17 +117,17 @@ final class TopicSetup implements StepActions {
     }
   }
 
-  private void compare(Made topic, Optional<Topics> model) {
+  private void compare(CreatedTopic topic, Optional<Topics> model) {
     int factor = declared(FACTOR).map(Long::intValue).orElse(topic.replicas());
     int least = Math.min(factor, declared(MIN_ISR).map(Long::intValue).orElse(topic.minIsr()));
-    String figure = topic.words() + " (" + topic.source() + ")";
+    String figure = topic.description() + " (" + topic.source() + ")";
     boolean isAsWritten = topic.replicas() == factor && topic.minIsr() == least;
     if (!isAsWritten) {
       details.add(
           "the brokers' files give a topic %s replicas, min.insync.replicas %s, but it has %s: %s"
               .formatted(factor, least, figure, why(topic, factor)));
     }
-    claim(
+    recordPrediction(
         "a topic is created with the defaults",
         model.map(each -> each.replicas() == factor && each.minIsr() == least),
         isAsWritten,
@@ -136,7 +136,7 @@ final class TopicSetup implements StepActions {
         .filter(each -> each.replicas() != topic.replicas() || each.minIsr() != topic.minIsr())
         .ifPresent(each -> {
           String assumed = each.replicas() + " replicas, min.insync.replicas " + each.minIsr();
-          claim(
+          recordPrediction(
               "a topic is what the model assumes",
               Optional.of(true),
               false,
@@ -145,7 +145,7 @@ final class TopicSetup implements StepActions {
         });
   }
 
-  private String why(Made topic, int factor) {
+  private String why(CreatedTopic topic, int factor) {
     return topic.replicas() != factor
         ? "for a topic that a client creates, the controllers' " + FACTOR + " applies"
         : "from Kafka 4.1 on, the controllers' " + MIN_ISR + " at the first start applies";
@@ -171,32 +171,40 @@ final class TopicSetup implements StepActions {
   /**
    * Creates a test topic with the same replication settings as topics that clients cannot write to.
    */
-  private void makeLike(Topics setting) throws TimeIsOver, LocalException, InterruptedException {
+  private void createTopicLike(Topics setting)
+      throws RehearsalTimeoutException, LocalException, InterruptedException {
     String name = TOPIC + "-" + setting.name().replaceAll("[^a-z]+", "-").replaceAll("^-|-$", "");
     String event = "a topic is created like " + setting.name();
     boolean isPossible = setting.replicas() <= context.brokers().size();
     try {
       String factor = Integer.toString(setting.replicas());
-      Made topic = Made.of(context
-          .ask(LONG_TIMEOUT, "create", name, spread(), factor, MIN_ISR + "=" + setting.minIsr())
+      CreatedTopic topic = CreatedTopic.of(context
+          .ask(
+              LONG_TIMEOUT,
+              "create",
+              name,
+              partitionCount(),
+              factor,
+              MIN_ISR + "=" + setting.minIsr())
           .get(0));
       keep(name, topic, setting.minIsr());
-      claim(event, Optional.of(isPossible), true, topic.words());
-    } catch (RehearsalClients.Refused e) {
+      recordPrediction(event, Optional.of(isPossible), true, topic.description());
+    } catch (RehearsalClients.RequestFailedException e) {
       details.add("%s cannot be created with %s replicas on %s: %s"
           .formatted(setting.name(), setting.replicas(), brokers(), e.getMessage()));
-      claim(event, Optional.of(isPossible), false, e.getMessage());
+      recordPrediction(event, Optional.of(isPossible), false, e.getMessage());
     }
   }
 
-  private void keep(String name, Made topic, int minIsr) {
+  private void keep(String name, CreatedTopic topic, int minIsr) {
     made++;
     context.topics().put(name, new Topic(topic.partitions(), topic.replicas(), minIsr));
   }
 
-  private void claim(String event, Optional<Boolean> model, boolean observed, String figure) {
+  private void recordPrediction(
+      String event, Optional<Boolean> model, boolean observed, String figure) {
     context
-        .claims()
+        .predictions()
         .add(new Prediction(
             Promise.WRITES,
             event,
@@ -208,14 +216,14 @@ final class TopicSetup implements StepActions {
   }
 
   /** A request that exercises an internal topic, which Kafka creates on first use. */
-  private final class Use {
-    private final String words;
+  private final class InternalTopicCheck {
+    private final String description;
     private final String option;
     private final long timeout;
     private final CompletableFuture<List<List<String>>> answer;
 
-    private Use(String verb, String words, String option, String topic) {
-      this.words = words;
+    private InternalTopicCheck(String verb, String words, String option, String topic) {
+      this.description = words;
       this.option = option;
       this.timeout = isPossible() ? LONG_TIMEOUT : TIMEOUT;
       this.answer = context.send(timeout, verb, topic);
@@ -232,10 +240,10 @@ final class TopicSetup implements StepActions {
     private void judge() throws InterruptedException {
       try {
         RehearsalContext.answer(answer);
-      } catch (RehearsalClients.Refused e) {
+      } catch (RehearsalClients.RequestFailedException e) {
         details.add("%s in %s: %s%s"
             .formatted(
-                words,
+                description,
                 seconds(timeout),
                 e.getMessage(),
                 isPossible() ? "" : "; %s=%s of %s".formatted(option, factor(), brokers())));
@@ -243,15 +251,15 @@ final class TopicSetup implements StepActions {
     }
   }
 
-  private List<Use> use() {
+  private List<InternalTopicCheck> startInternalTopicChecks() {
     String topic = context.topics().keySet().iterator().next();
     return List.of(
-        new Use(
+        new InternalTopicCheck(
             "group",
             "consumer groups hang: no offset could be committed",
             "offsets.topic.replication.factor",
             topic),
-        new Use(
+        new InternalTopicCheck(
             "transaction",
             "transactions hang: none could be committed",
             "transaction.state.log.replication.factor",
@@ -262,8 +270,8 @@ final class TopicSetup implements StepActions {
     return counted(context.brokers().size(), "broker");
   }
 
-  private void begin() throws TimeIsOver, LocalException, InterruptedException {
-    context.says(Step.TOPICS, "writing and reading begin");
+  private void begin() throws RehearsalTimeoutException, LocalException, InterruptedException {
+    context.reportProgress(Step.TOPICS, "writing and reading begin");
     long begin = context.now();
     try {
       context.ask(
@@ -272,7 +280,7 @@ final class TopicSetup implements StepActions {
           context.topics().entrySet().stream()
               .map(each -> each.getKey() + "=" + each.getValue().partitions())
               .toArray(String[]::new));
-    } catch (RehearsalClients.Refused e) {
+    } catch (RehearsalClients.RequestFailedException e) {
       details.add("nothing can be written: " + e.getMessage());
       return;
     }
@@ -298,9 +306,10 @@ final class TopicSetup implements StepActions {
     return partitions.isEmpty() ? "none" : RehearsalContext.phrase(partitions);
   }
 
-  private void finish(List<Use> uses) throws TimeIsOver, LocalException, InterruptedException {
+  private void finish(List<InternalTopicCheck> uses)
+      throws RehearsalTimeoutException, LocalException, InterruptedException {
     context.await(LONG_TIMEOUT + 5_000, () -> uses.stream().allMatch(use -> use.answer.isDone()));
-    for (Use use : uses) {
+    for (InternalTopicCheck use : uses) {
       use.judge();
     }
   }

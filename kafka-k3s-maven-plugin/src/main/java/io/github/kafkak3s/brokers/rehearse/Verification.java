@@ -14,14 +14,14 @@ import java.util.Optional;
  *
  * @param isEndTried whether a later step destroys more disks than the cluster tolerates
  */
-record Verification(RehearsalContext context, LostDisks disks, boolean isEndTried)
+record Verification(RehearsalContext context, LostDisks disks, boolean isDiskStepEnabled)
     implements StepActions {
   private static final long TIMEOUT = 30_000;
 
   @Override
-  public Result run() throws TimeIsOver, LocalException, InterruptedException {
+  public Result run() throws RehearsalTimeoutException, LocalException, InterruptedException {
     List<String> details = new ArrayList<>();
-    context.says(Step.VERIFY, "writing ends, and every record is read");
+    context.reportProgress(Step.VERIFY, "writing ends, and every record is read");
     if (!readAll(context, details)) {
       return new Result(false, "the acknowledged records could not be read", details);
     }
@@ -32,7 +32,7 @@ record Verification(RehearsalContext context, LostDisks disks, boolean isEndTrie
     String figure = "%s of %s acknowledged records can be read"
         .formatted(traffic.acknowledged() - traffic.lost(), traffic.acknowledged());
     context
-        .claims()
+        .predictions()
         .add(new Prediction(
             Promise.DURABILITY,
             "the whole rehearsal",
@@ -41,7 +41,7 @@ record Verification(RehearsalContext context, LostDisks disks, boolean isEndTrie
             disks.expected(),
             Optional.of(lost.isEmpty()),
             figure));
-    context.claims().addAll(disks.claims(lost.isEmpty(), figure, isEndTried));
+    context.predictions().addAll(disks.predictions(lost.isEmpty(), figure, isDiskStepEnabled));
     return new Result(details.isEmpty(), figure, details);
   }
 
@@ -52,7 +52,7 @@ record Verification(RehearsalContext context, LostDisks disks, boolean isEndTrie
    * @return whether the client requests succeeded
    */
   static boolean readAll(RehearsalContext context, List<String> details)
-      throws TimeIsOver, LocalException, InterruptedException {
+      throws RehearsalTimeoutException, LocalException, InterruptedException {
     try {
       String waiting = context.ask(TIMEOUT, "stop").get(0).get(0);
       if (!waiting.equals("0")) {
@@ -66,7 +66,7 @@ record Verification(RehearsalContext context, LostDisks disks, boolean isEndTrie
         }
       }
       return true;
-    } catch (RehearsalClients.Refused e) {
+    } catch (RehearsalClients.RequestFailedException e) {
       details.add("the records could not be read: " + e.getMessage());
       return false;
     }

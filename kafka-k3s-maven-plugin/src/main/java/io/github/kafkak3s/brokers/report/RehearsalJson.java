@@ -3,7 +3,7 @@ package io.github.kafkak3s.brokers.report;
 import io.github.kafkak3s.brokers.local.LocalChange;
 import io.github.kafkak3s.brokers.rehearse.Prediction;
 import io.github.kafkak3s.brokers.rehearse.Rehearsal;
-import io.github.kafkak3s.brokers.rehearse.Rehearsal.Actor;
+import io.github.kafkak3s.brokers.rehearse.Rehearsal.PodInfo;
 import io.github.kafkak3s.brokers.rehearse.Rehearsal.Traffic;
 import io.github.kafkak3s.brokers.rehearse.StepResult;
 import io.github.kafkak3s.brokers.rehearse.Timeline;
@@ -35,7 +35,7 @@ public final class RehearsalJson {
         "cluster", rehearsal.cluster(),
         "release", rehearsal.release(),
         "verdict", lower(rehearsal.verdict()),
-        "reason", RehearsalWords.reason(rehearsal),
+        "reason", RehearsalMessages.reason(rehearsal),
         "durationMs", rehearsal.duration(),
         "pods", list(rehearsal.pods(), RehearsalJson::pod),
         "steps", list(rehearsal.steps(), RehearsalJson::step),
@@ -47,7 +47,7 @@ public final class RehearsalJson {
     return ForeignText.encodable(json);
   }
 
-  private static Map<String, Object> pod(Actor pod) {
+  private static Map<String, Object> pod(PodInfo pod) {
     return Json.object(
         "name", pod.name(),
         "id", pod.id(),
@@ -134,8 +134,8 @@ public final class RehearsalJson {
     return Json.object(
         "pods", replacement.pods(),
         "what", replacement.what(),
-        "from", RehearsalWords.shown(replacement, replacement.from()),
-        "to", RehearsalWords.shown(replacement, replacement.to()),
+        "from", RehearsalMessages.maskIfSecret(replacement, replacement.from()),
+        "to", RehearsalMessages.maskIfSecret(replacement, replacement.to()),
         "why", replacement.why());
   }
 

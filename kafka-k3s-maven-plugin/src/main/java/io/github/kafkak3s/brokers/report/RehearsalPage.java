@@ -36,13 +36,13 @@ public final class RehearsalPage {
     values.put("duration", seconds(rehearsal.duration()));
     values.put("verdict", rehearsal.verdict());
     values.put("verdictStyle", rehearsal.verdict().name().toLowerCase(Locale.ROOT));
-    values.put("reason", RehearsalWords.reason(rehearsal));
-    List<Prediction> disagreements = RehearsalWords.disagreements(rehearsal);
-    values.put("disagreements", texts(disagreements.stream().map(RehearsalWords::disagreement)));
+    values.put("reason", RehearsalMessages.reason(rehearsal));
+    List<Prediction> disagreements = RehearsalMessages.disagreements(rehearsal);
+    values.put("disagreements", texts(disagreements.stream().map(RehearsalMessages::disagreement)));
     Map<String, ?> report =
-        Map.of("json", RehearsalJson.FILE_NAME, "issues", RehearsalWords.ISSUES);
+        Map.of("json", RehearsalJson.FILE_NAME, "issues", RehearsalMessages.ISSUES);
     values.put("report", disagreements.isEmpty() ? List.of() : List.of(report));
-    values.put("traffic", String.join("; ", RehearsalWords.traffic(rehearsal.traffic())));
+    values.put("traffic", String.join("; ", RehearsalMessages.traffic(rehearsal.traffic())));
     values.put("end", Math.max(1, rehearsal.duration()));
     values.put("rows", new TimelineRows(rehearsal).rows());
     values.put("stall", NumberFormat.time(TimelineRows.STALL));
@@ -69,13 +69,13 @@ public final class RehearsalPage {
   }
 
   private static Map<String, Object> claim(Prediction claim) {
-    String brokers = RehearsalWords.said(claim.promise(), claim.observed());
+    String brokers = RehearsalMessages.statusLabel(claim.promise(), claim.observed());
     return Map.of(
         "style", claim.isBroken() || claim.isDisagreement() ? "wrong" : "",
         "promise", claim.promise().word(),
         "event", claim.event(),
         "guarantee", claim.guarantee().orElse(""),
-        "model", RehearsalWords.said(claim.promise(), claim.model()),
+        "model", RehearsalMessages.statusLabel(claim.promise(), claim.model()),
         "brokers", claim.isBroken() ? brokers + ": BROKEN" : brokers,
         "figure", claim.figure());
   }
@@ -83,21 +83,21 @@ public final class RehearsalPage {
   private static Map<String, Object> step(StepResult step) {
     boolean isTried = step.outcome() != Outcome.SKIPPED;
     return Map.of(
-        "style", RehearsalWords.standsOut(step) ? "wrong" : "",
+        "style", RehearsalMessages.isFailedOrUnfinished(step) ? "wrong" : "",
         "step", step.step().word(),
         "from", isTried ? seconds(step.from()) : "",
         "took", isTried ? seconds(step.to() - step.from()) : "",
-        "outcome", RehearsalWords.outcome(step),
+        "outcome", RehearsalMessages.outcome(step),
         "summary", step.summary(),
-        "details", texts(RehearsalWords.details(step).stream()));
+        "details", texts(RehearsalMessages.details(step).stream()));
   }
 
   private static Map<String, Object> difference(LocalChange change, int pods) {
     return Map.of(
         "what", change.what(),
         "pods", change.pods().size() == pods ? "all" : String.join(", ", change.pods()),
-        "manifests", RehearsalWords.shown(change, change.from()),
-        "here", RehearsalWords.shown(change, change.to()),
+        "manifests", RehearsalMessages.maskIfSecret(change, change.from()),
+        "here", RehearsalMessages.maskIfSecret(change, change.to()),
         "why", change.why());
   }
 }

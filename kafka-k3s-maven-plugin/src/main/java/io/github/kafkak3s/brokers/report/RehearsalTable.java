@@ -66,16 +66,19 @@ public final class RehearsalTable {
                 NumberFormat.counted(rehearsal.pods().size(), "pod"),
                 NumberFormat.seconds(rehearsal.duration()),
                 rehearsal.verdict()));
-    wrap(isError, "  ", RehearsalWords.reason(rehearsal));
-    List<Prediction> disagreements = RehearsalWords.disagreements(rehearsal);
+    wrap(isError, "  ", RehearsalMessages.reason(rehearsal));
+    List<Prediction> disagreements = RehearsalMessages.disagreements(rehearsal);
     if (!disagreements.isEmpty()) {
       add(true, "  A BUG IN THIS PLUGIN: its model and the brokers disagree");
       addAll(
-          true, "    ", disagreements.stream().map(RehearsalWords::disagreement).toList());
+          true,
+          "    ",
+          disagreements.stream().map(RehearsalMessages::disagreement).toList());
       wrap(
           true,
           "    ",
-          "please report it, with rehearsal.json next to " + page + ": " + RehearsalWords.ISSUES);
+          "please report it, with rehearsal.json next to " + page + ": "
+              + RehearsalMessages.ISSUES);
     }
   }
 
@@ -111,8 +114,8 @@ public final class RehearsalTable {
         isWide ? "" : "    " + Texts.visible(claim.event()),
         width,
         claim.guarantee().isPresent() ? "yes" : "",
-        RehearsalWords.said(claim.promise(), claim.model()),
-        RehearsalWords.said(claim.promise(), claim.observed()),
+        RehearsalMessages.statusLabel(claim.promise(), claim.model()),
+        RehearsalMessages.statusLabel(claim.promise(), claim.observed()),
         "");
     wrap(isError, start, claim.figure());
     if (claim.isBroken()) {
@@ -138,23 +141,23 @@ public final class RehearsalTable {
     }
     add(false, "  step      after     took");
     for (StepResult step : rehearsal.steps()) {
-      boolean isError = RehearsalWords.standsOut(step);
+      boolean isError = RehearsalMessages.isFailedOrUnfinished(step);
       boolean isTried = step.outcome() != Outcome.SKIPPED;
       String start = "    %-6s%9s%9s  %-7s  "
           .formatted(
               step.step().word(),
               isTried ? NumberFormat.seconds(step.from()) : "",
               isTried ? NumberFormat.seconds(step.to() - step.from()) : "",
-              RehearsalWords.outcome(step));
+              RehearsalMessages.outcome(step));
       wrap(isError, start, step.summary());
       if (isError) {
-        addAll(true, "      ", RehearsalWords.details(step));
+        addAll(true, "      ", RehearsalMessages.details(step));
       }
     }
   }
 
   private void addTraffic() {
-    RehearsalWords.traffic(rehearsal.traffic())
+    RehearsalMessages.traffic(rehearsal.traffic())
         .forEach(text -> wrap(text.contains("LOST"), "  ", text));
   }
 

@@ -24,16 +24,16 @@ record TimelineRows(Rehearsal rehearsal) {
         "steps",
         rehearsal.steps().stream()
             .map(step -> span(
-                RehearsalWords.standsOut(step) ? "failed" : "step",
+                RehearsalMessages.isFailedOrUnfinished(step) ? "failed" : "step",
                 step.from(),
                 step.to(),
                 step.step().word(),
-                step.step().word() + " " + RehearsalWords.outcome(step)))));
+                step.step().word() + " " + RehearsalMessages.outcome(step)))));
     rows.add(row(
         "events",
         timeline.marks().stream()
             .map(mark -> span("event", mark.at(), mark.at(), "", mark.text()))));
-    for (Rehearsal.Actor pod : rehearsal.pods()) {
+    for (Rehearsal.PodInfo pod : rehearsal.pods()) {
       rows.add(row(
           pod.name(),
           timeline.spans().stream()

@@ -118,10 +118,10 @@ public record Cluster(
    * Returns whether the cluster needs the provisioner, because it has topics or users or was scaled
    * up.
    */
-  public boolean isProvisioned() {
+  public boolean needsProvisioner() {
     return !topics.isEmpty()
         || security.isPresent() && !security.get().users().isEmpty()
-        || hasGrown();
+        || isScaledUp();
   }
 
   /** Returns whether the cluster uses a dynamic quorum, which controllers can join at runtime. */
@@ -133,8 +133,8 @@ public record Cluster(
    * Returns whether the running cluster is being or has been scaled up. The provisioner then adds
    * replicas to existing topics.
    */
-  public boolean hasGrown() {
-    return hasDynamicQuorum() || defaults.quorum().hasGrown() || hasMoreBrokers();
+  public boolean isScaledUp() {
+    return hasDynamicQuorum() || defaults.quorum().isScaledUp() || hasMoreBrokers();
   }
 
   /**
@@ -148,12 +148,12 @@ public record Cluster(
         && formed.replicas()
             < Integer.parseInt(
                 brokers().get(0).options().get(Replication.DEFAULT_FACTOR).strip())
-        && pools.stream().noneMatch(pool -> NameChecks.isOfProgram(pool.name()));
+        && pools.stream().noneMatch(pool -> NameChecks.collidesWithProvisioner(pool.name()));
   }
 
   /** Returns whether controllers detect automatically if it is safe to format an empty disk. */
-  public boolean formsItself() {
-    return defaults.formsItself(release);
+  public boolean bootstrapsAutomatically() {
+    return defaults.bootstrapsAutomatically(release);
   }
 
   /** Returns whether there is a metrics exporter. */
@@ -194,7 +194,7 @@ public record Cluster(
   /**
    * Returns the most secure listener with the given purpose, preferring authentication, then TLS.
    */
-  public Listener safestFor(Listener.Purpose purpose) {
+  public Listener mostSecureListener(Listener.Purpose purpose) {
     return listenersFor(purpose).stream()
         .max(Comparator.comparing(
                 (Listener listener) -> listener.authentication() != Authentication.NONE)

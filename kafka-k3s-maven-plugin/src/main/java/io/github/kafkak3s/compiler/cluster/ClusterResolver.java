@@ -38,7 +38,7 @@ public final class ClusterResolver {
    * The first Kubernetes minor release with ValidatingAdmissionPolicy in
    * admissionregistration.k8s.io/v1.
    */
-  private static final int ADMISSION_POLICIES = 30;
+  private static final int ADMISSION_POLICY_MIN_MINOR = 30;
 
   private final KafkaFile file;
   private final KafkaSpec spec;
@@ -84,13 +84,13 @@ public final class ClusterResolver {
   private Optional<Cluster> resolve() {
     Optional<KafkaRelease> known = release();
     List<Listener> listeners = new ListenerResolver(spec, findings).resolve();
-    new NameChecks(defaults.quorum().hasGrown(), findings).check(file);
+    new NameChecks(defaults.quorum().isScaledUp(), findings).check(file);
     if (known.isEmpty()) {
       return Optional.empty();
     }
     KafkaRelease release = known.get();
     Optional<Image> image = ImageResolver.resolve(spec.value(KafkaSpec.IMAGE), release, findings);
-    KafkaRelease running = ImageResolver.running(spec.value(KafkaSpec.IMAGE), release);
+    KafkaRelease running = ImageResolver.releaseInImage(spec.value(KafkaSpec.IMAGE), release);
     OptionCatalogue catalogue = catalogues.of(running);
     OptionChecks checks = new OptionChecks(catalogue, findings);
     checks.check(spec.value(KafkaSpec.CONFIG));
@@ -105,7 +105,8 @@ public final class ClusterResolver {
         .resolve(reference);
     new ExposureResolver(spec, findings).check(listeners, resolved);
     rejectUnknownReformat(resolved);
-    if (defaults.formsItself(release) && !spec.value(KafkaSpec.REFORMAT).isEmpty()) {
+    if (defaults.bootstrapsAutomatically(release)
+        && !spec.value(KafkaSpec.REFORMAT).isEmpty()) {
       notes.add("reformat has no effect any more, and can be removed: controllers join the running"
           + " cluster with an empty disk by themselves");
     }
@@ -122,13 +123,13 @@ public final class ClusterResolver {
         : new TopicResolver(spec, catalogue, resolved, findings).resolve();
     Cluster cluster = new Cluster(
         file, defaults, release, image.get(), listeners, resolved, budgets, topics, security);
-    checkWritten(cluster);
+    checkPassThroughFields(cluster);
     notes.addAll(budgetNotes);
     return Optional.of(cluster);
   }
 
   /** Validates the fields that are used without further resolution. */
-  private void checkWritten(Cluster cluster) {
+  private void checkPassThroughFields(Cluster cluster) {
     checkMetadataVersion(cluster.release());
     checkLogging(cluster.release());
     checkAdmissionPolicy();
@@ -189,14 +190,15 @@ public final class ClusterResolver {
     spec.find(KafkaSpec.TARGET)
         .flatMap(target -> target.value().find(TargetSpec.KUBERNETES))
         .filter(version -> policy.value()
-            && ApiVersions.minor(version.value()).orElse(ADMISSION_POLICIES) < ADMISSION_POLICIES)
+            && ApiVersions.minor(version.value()).orElse(ADMISSION_POLICY_MIN_MINOR)
+                < ADMISSION_POLICY_MIN_MINOR)
         .ifPresent(version -> findings.add(
             UNSUPPORTED_VERSION,
             policy.place(),
             "Kubernetes %s has no ValidatingAdmissionPolicy: the API server would reject it"
                 .formatted(version.value()),
             "remove validatingAdmissionPolicy, or upgrade the cluster to 1.%s or later and set target.kubernetes"
-                .formatted(ADMISSION_POLICIES)));
+                .formatted(ADMISSION_POLICY_MIN_MINOR)));
   }
 
   private void checkClusterId(Located<String> written) {

@@ -156,7 +156,7 @@ public record Defaults(
    * Returns whether controllers detect automatically if it is safe to format an empty disk. Before
    * level 3, changing the format script would restart all pods.
    */
-  boolean formsItself(KafkaRelease release) {
+  boolean bootstrapsAutomatically(KafkaRelease release) {
     return since(quorum.isGuardedByPolicy() ? Level.READINESS_AGENT : Level.SAFER_STARTUP)
         && release.has(Threshold.GUARDED_FORMAT);
   }

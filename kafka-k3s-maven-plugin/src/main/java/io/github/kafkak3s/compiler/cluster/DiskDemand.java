@@ -35,7 +35,7 @@ final class DiskDemand {
   private double all;
   private long replicas;
   private double largest = -1;
-  private Place ofLargest;
+  private Place largestTopicPlace;
 
   /** Creates an empty total for the given broker pools. */
   DiskDemand(List<Pool> pools, BrokerConfig defaults, Findings findings) {
@@ -49,7 +49,7 @@ final class DiskDemand {
    * replicas.
    */
   void add(String name, Located<TopicSpec> topic, Map<String, String> config, long count) {
-    String limit = TieredTopics.limitOfDisk(config);
+    String limit = TieredTopics.diskLimitProperty(config);
     boolean isOwn = config.containsKey(limit);
     Place place = isOwn ? topic.value().value(TopicSpec.CONFIG).get(limit).place() : topic.place();
     long bytes = defaults.number(config, limit);
@@ -58,7 +58,7 @@ final class DiskDemand {
       own += isOwn ? (double) bytes / MEBI * count : 0;
       all += needed;
       replicas += count;
-      ofLargest = needed > largest ? place : ofLargest;
+      largestTopicPlace = needed > largest ? place : largestTopicPlace;
       largest = Math.max(largest, needed);
     } else if (isOwn && !TieredTopics.isTiered(config)) {
       findings.add(
@@ -90,7 +90,7 @@ final class DiskDemand {
       RetentionLimits fit = RetentionLimits.fitting(smallest, (replicas + brokers - 1) / brokers);
       findings.add(
           own >= disks ? RETENTION_EXCEEDS_DISK : UNBOUNDED_RETENTION,
-          ofLargest,
+          largestTopicPlace,
           "retention.bytes and the active segments allow the topics %s MiB on each broker, but a broker has %s MiB"
               .formatted((long) (all / brokers), smallest),
           fit.help("")

@@ -14,18 +14,18 @@ import java.util.Optional;
  */
 public record Exposure(ExposureType type, String host, int port, Optional<String> certificate) {
   /** Returns whether all brokers share one host and differ by port. */
-  boolean isShared() {
+  boolean sharesHost() {
     return type == ExposureType.NODE_PORT || type == ExposureType.SERVICE_LB;
   }
 
   /** Returns the advertised host of a broker. */
   public String hostOf(String pod) {
-    return isShared() ? host : pod + "." + host;
+    return sharesHost() ? host : pod + "." + host;
   }
 
   /** Returns the advertised port of a broker. */
   public int portOf(int node) {
-    return isShared() ? port + 1 + node : port;
+    return sharesHost() ? port + 1 + node : port;
   }
 
   /** Returns whether the host is an IPv4 address. */
@@ -41,6 +41,6 @@ public record Exposure(ExposureType type, String host, int port, Optional<String
     if (isAddress() || certificate.isPresent()) {
       return List.of();
     }
-    return isShared() ? List.of(host) : List.of(host, "*." + host);
+    return sharesHost() ? List.of(host) : List.of(host, "*." + host);
   }
 }

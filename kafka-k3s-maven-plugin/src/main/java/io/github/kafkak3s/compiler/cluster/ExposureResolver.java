@@ -73,7 +73,7 @@ record ExposureResolver(KafkaSpec spec, Findings findings) {
         expose.value(ExposeSpec.HOST),
         expose.given(ExposeSpec.PORT).orElse(defaultPort),
         listener.given(ListenerSpec.TLS).flatMap(ListenerTls::secret).map(Located::value));
-    if (!exposure.isShared() && exposure.isAddress()) {
+    if (!exposure.sharesHost() && exposure.isAddress()) {
       findings.add(
           WRONG_TYPE,
           expose.get(ExposeSpec.HOST).place(),
@@ -95,7 +95,7 @@ record ExposureResolver(KafkaSpec spec, Findings findings) {
   void check(List<Listener> listeners, List<Pool> pools) {
     Map<String, String> opened = new HashMap<>();
     for (Listener listener : listeners) {
-      Exposure exposure = listener.exposure().filter(Exposure::isShared).orElse(null);
+      Exposure exposure = listener.exposure().filter(Exposure::sharesHost).orElse(null);
       if (exposure != null && exposure.port() > 0) {
         List<Integer> ports = new ArrayList<>(List.of(exposure.port()));
         for (ClusterNode broker : Pool.nodesOf(pools, Role.BROKER)) {

@@ -31,7 +31,7 @@ public record FormedQuorum(
   }
 
   /** Returns whether Kafka nodes were added to the running cluster. */
-  public boolean hasGrown() {
+  public boolean isScaledUp() {
     return isDynamic || isReplicated;
   }
 }

@@ -21,7 +21,7 @@ final class ImageResolver {
    * Returns the Kafka release in the image. The tag may select a different patch release than
    * {@code spec.version}.
    */
-  static KafkaRelease running(ImageSpec spec, KafkaRelease release) {
+  static KafkaRelease releaseInImage(ImageSpec spec, KafkaRelease release) {
     if (spec.find(ImageSpec.TAG).isEmpty()) {
       return release;
     }
@@ -51,7 +51,7 @@ final class ImageResolver {
     }
     String tag = spec.given(ImageSpec.TAG).orElse(release.version());
     if (spec.find(ImageSpec.TAG).isPresent()) {
-      Optional<String> misfit = contract.get().misfit(tag, release);
+      Optional<String> misfit = contract.get().versionMismatch(tag, release);
       if (misfit.isPresent()) {
         findings.add(
             CompilerRules.VERSION_MISMATCH,
@@ -59,7 +59,7 @@ final class ImageResolver {
             misfit.get() + ": its options and disk format may differ",
             "change the tag or spec.version");
       }
-      KafkaRelease runs = running(spec, release);
+      KafkaRelease runs = releaseInImage(spec, release);
       if (runs != release) {
         findings.add(new Finding(
             CompilerRules.VERSION_MISMATCH,

@@ -55,17 +55,17 @@ public record Listener(
   }
 
   /** Returns whether clients authenticate with a password. */
-  public boolean asksPassword() {
+  public boolean requiresPassword() {
     return authentication == Authentication.SCRAM_SHA_512;
   }
 
   /** Returns whether clients authenticate with a certificate. */
-  public boolean asksCertificate() {
+  public boolean requiresCertificate() {
     return authentication == Authentication.MUTUAL_TLS;
   }
 
   public SecurityProtocol protocol() {
     return SecurityProtocol.of(
-        isEncrypted, isEncrypted && (asksPassword() || authentication == Authentication.OAUTH));
+        isEncrypted, isEncrypted && (requiresPassword() || authentication == Authentication.OAUTH));
   }
 }

@@ -33,7 +33,7 @@ public record Metrics(MetricsSpec spec) {
   }
 
   /** Returns whether Prometheus discovers the pods through a PodMonitor instead of annotations. */
-  public boolean isMonitored() {
+  public boolean hasPodMonitor() {
     return spec.value(MetricsSpec.POD_MONITOR);
   }
 }

@@ -29,9 +29,9 @@ record NameChecks(boolean isDynamic, Findings findings) {
       Pattern.compile("provision(-program|-[0-9]+)?");
 
   // Patterns of the label and annotation keys that users cannot set.
-  private static final String OURS = "kafka-k3s/.*";
+  private static final String PLUGIN_KEYS = "kafka-k3s/.*";
   private static final String OWN_LABEL =
-      OURS + "|app\\.kubernetes\\.io/(name|instance|managed-by)";
+      PLUGIN_KEYS + "|app\\.kubernetes\\.io/(name|instance|managed-by)";
   private static final String SET_BY_KUBERNETES =
       "controller-revision-hash|statefulset\\.kubernetes\\.io/.*|apps\\.kubernetes\\.io/pod-index";
   private static final String PROTECTION =
@@ -44,7 +44,7 @@ record NameChecks(boolean isDynamic, Findings findings) {
    * The StatefulSet controller labels pods with the set's name, a hyphen and a hash of up to ten
    * characters.
    */
-  private static final int HASH = 11;
+  private static final int REVISION_HASH_LENGTH = 11;
 
   void check(KafkaFile file) {
     Located<String> name = file.metadata().get(Metadata.NAME);
@@ -57,15 +57,15 @@ record NameChecks(boolean isDynamic, Findings findings) {
               .formatted(name.value()),
           "start it with a letter");
     }
-    limit(name.value() + "-bootstrap", "the Service", LABEL, name.place());
+    checkLength(name.value() + "-bootstrap", "the Service", LABEL, name.place());
     if (isProvisioned(file.spec())) {
       // The Job name becomes a label value on its pod.
-      limit(name.value() + "-provision-0123456789", "the Job", LABEL, name.place());
+      checkLength(name.value() + "-provision-0123456789", "the Job", LABEL, name.place());
     }
     file.spec()
         .value(KafkaSpec.USERS)
-        .forEach((user, written) ->
-            limit(User.secretName(name.value(), user), "a Secret", DNS_NAME, written.place()));
+        .forEach((user, written) -> checkLength(
+            User.secretName(name.value(), user), "a Secret", DNS_NAME, written.place()));
     for (Map.Entry<String, Located<PoolSpec>> pool :
         file.spec().value(KafkaSpec.NODE_POOLS).entrySet()) {
       checkPool(file, pool.getKey(), pool.getValue());
@@ -73,12 +73,12 @@ record NameChecks(boolean isDynamic, Findings findings) {
     reject(file.metadata().value(Metadata.LABELS), OWN_LABEL, "the compiler's own label");
     reject(
         file.metadata().value(Metadata.ANNOTATIONS),
-        OURS + "|" + PROTECTION,
+        PLUGIN_KEYS + "|" + PROTECTION,
         "an annotation that protects objects from being pruned or rewritten");
   }
 
   /** Returns whether a pool name would collide with one of the provisioner's objects. */
-  static boolean isOfProgram(String pool) {
+  static boolean collidesWithProvisioner(String pool) {
     return RESERVED_WITH_TOPICS.matcher(pool).matches();
   }
 
@@ -90,7 +90,7 @@ record NameChecks(boolean isDynamic, Findings findings) {
 
   private void checkPool(KafkaFile file, String poolName, Located<PoolSpec> pool) {
     if (RESERVED_POOLS.contains(poolName)
-        || (isDynamic || isProvisioned(file.spec())) && isOfProgram(poolName)) {
+        || (isDynamic || isProvisioned(file.spec())) && collidesWithProvisioner(poolName)) {
       findings.add(
           INVALID_NAME,
           pool.place(),
@@ -100,22 +100,23 @@ record NameChecks(boolean isDynamic, Findings findings) {
           "choose another name");
     }
     String object = Pool.objectName(file.name(), poolName);
-    limit(object, "the StatefulSet", LABEL - HASH, pool.place());
+    checkLength(object, "the StatefulSet", LABEL - REVISION_HASH_LENGTH, pool.place());
     String lastPod = object + "-" + (pool.value().value(PoolSpec.REPLICAS) - 1);
-    limit(PoolResolver.host(file, lastPod), "the host", DNS_NAME, pool.place());
+    checkLength(PoolResolver.host(file, lastPod), "the host", DNS_NAME, pool.place());
     file.spec().value(KafkaSpec.LISTENERS).forEach((listener, written) -> {
       if (written.value().find(ListenerSpec.EXPOSE).isPresent()) {
-        limit(lastPod + "-" + Listener.portName(listener), "a Service", LABEL, pool.place());
+        checkLength(lastPod + "-" + Listener.portName(listener), "a Service", LABEL, pool.place());
       }
     });
     reject(
         pool.value().value(PoolSpec.POD_LABELS),
         OWN_LABEL + "|" + SET_BY_KUBERNETES,
         "a label that the compiler or Kubernetes sets");
-    reject(pool.value().value(PoolSpec.POD_ANNOTATIONS), OURS, "the compiler's own annotation");
+    reject(
+        pool.value().value(PoolSpec.POD_ANNOTATIONS), PLUGIN_KEYS, "the compiler's own annotation");
   }
 
-  private void limit(String derived, String what, int maxLength, Place place) {
+  private void checkLength(String derived, String what, int maxLength, Place place) {
     if (derived.length() > maxLength) {
       findings.add(
           INVALID_NAME,

@@ -169,10 +169,11 @@ record PoolResolver(
       }
     }
     Quorum kept = Quorum.of(List.copyOf(voters.values()), defaults.quorum(), release);
-    boolean mayGrow = (!file.spec().value(KafkaSpec.BOOTSTRAP) || defaults.formsItself(release))
-        && defaults.allowsNewControllers()
-        && pools.stream().noneMatch(pool -> NameChecks.isOfProgram(pool.name()));
-    return mayGrow ? kept.grown(image) : kept;
+    boolean mayGrow =
+        (!file.spec().value(KafkaSpec.BOOTSTRAP) || defaults.bootstrapsAutomatically(release))
+            && defaults.allowsNewControllers()
+            && pools.stream().noneMatch(pool -> NameChecks.collidesWithProvisioner(pool.name()));
+    return mayGrow ? kept.dynamicIfScalingUp(image) : kept;
   }
 
   private String podName(Numbered pool, int ordinal) {

@@ -36,7 +36,7 @@ record Quorum(
    * Returns a dynamic quorum if controllers are being added and the running cluster supports the
    * switch; otherwise an unchanged quorum.
    */
-  Quorum grown(String image) {
+  Quorum dynamicIfScalingUp(String image) {
     Set<String> present = new HashSet<>();
     formed.voters().values().forEach(list -> present.addAll(CommaList.split(list)));
     Set<String> wanted = voters();

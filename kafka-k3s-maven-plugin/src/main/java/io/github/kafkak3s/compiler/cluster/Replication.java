@@ -76,7 +76,7 @@ public record Replication(List<Setting> settings) {
         TRANSACTION_FACTOR,
         transactionFactor,
         TRANSACTION_MIN_ISR,
-        number(config, TRANSACTION_MIN_ISR, ownMinIsr(transactionFactor, minIsr))));
+        number(config, TRANSACTION_MIN_ISR, internalTopicMinIsr(transactionFactor, minIsr))));
     if (release.has(Threshold.SHARE_GROUPS)) {
       int shareFactor = number(config, SHARE_FACTOR, derivedFactor);
       settings.add(new Setting(
@@ -85,7 +85,7 @@ public record Replication(List<Setting> settings) {
           SHARE_FACTOR,
           shareFactor,
           SHARE_MIN_ISR,
-          number(config, SHARE_MIN_ISR, ownMinIsr(shareFactor, minIsr))));
+          number(config, SHARE_MIN_ISR, internalTopicMinIsr(shareFactor, minIsr))));
     }
     return new Replication(List.copyOf(settings));
   }
@@ -114,7 +114,7 @@ public record Replication(List<Setting> settings) {
    * Returns the min ISR of an internal topic. A high replication factor does not raise it above the
    * cluster's min ISR, or 2 if that is higher.
    */
-  private static int ownMinIsr(int factor, int minIsr) {
+  private static int internalTopicMinIsr(int factor, int minIsr) {
     return Math.min(minIsrFor(factor), Math.max(DEFAULT_REPLICATION - 1, minIsr));
   }
 

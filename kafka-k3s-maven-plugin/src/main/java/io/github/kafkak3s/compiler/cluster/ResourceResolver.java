@@ -45,7 +45,7 @@ record ResourceResolver(PoolSpec pool, Findings findings) {
     Place place = pool.place();
     int before = findings.errorCount();
     rejectMissingUnits();
-    rejectOtherHeaps();
+    rejectHeapInJvmOptions();
     if (findings.errorCount() > before) {
       return new Resources(Map.of(), Map.of(), MIN_HEAP);
     }
@@ -81,13 +81,13 @@ record ResourceResolver(PoolSpec pool, Findings findings) {
    * more.
    */
   private void rejectMissingUnits() {
-    rejectSingleBytes(pool.value(PoolSpec.STORAGE).get(StorageSpec.SIZE));
+    rejectSizeBelowOneMebibyte(pool.value(PoolSpec.STORAGE).get(StorageSpec.SIZE));
     for (Map<String, Located<Quantity>> amounts : List.of(
         pool.value(PoolSpec.RESOURCES).value(ResourcesSpec.REQUESTS),
         pool.value(PoolSpec.RESOURCES).value(ResourcesSpec.LIMITS))) {
       for (String resource : List.of(MEMORY, "ephemeral-storage")) {
         if (amounts.containsKey(resource)) {
-          rejectSingleBytes(amounts.get(resource));
+          rejectSizeBelowOneMebibyte(amounts.get(resource));
         }
       }
       if (amounts.containsKey(CPU)) {
@@ -107,7 +107,7 @@ record ResourceResolver(PoolSpec pool, Findings findings) {
     }
   }
 
-  private void rejectSingleBytes(Located<Quantity> size) {
+  private void rejectSizeBelowOneMebibyte(Located<Quantity> size) {
     if (size.value().mebibytes() == 0) {
       String text = size.value().canonical();
       boolean isMilli = text.endsWith("m");
@@ -124,7 +124,7 @@ record ResourceResolver(PoolSpec pool, Findings findings) {
    * Reports heap sizes in {@code jvmOptions}, which would conflict with {@code heap}: the JVM uses
    * the last value.
    */
-  private void rejectOtherHeaps() {
+  private void rejectHeapInJvmOptions() {
     for (Located<String> option : pool.value(PoolSpec.JVM_OPTIONS)) {
       if (HEAP_SIZE.matcher(option.value()).matches()) {
         findings.add(

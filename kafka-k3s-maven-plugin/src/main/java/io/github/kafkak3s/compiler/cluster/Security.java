@@ -36,7 +36,7 @@ public record Security(
   /** Returns whether the listener accepts OAuth tokens. */
   public boolean acceptsTokens(Listener listener) {
     return oauth.isPresent()
-        && (listener.authentication() == Authentication.OAUTH || listener.asksPassword());
+        && (listener.authentication() == Authentication.OAUTH || listener.requiresPassword());
   }
 
   /** Returns whether there are users with passwords. */
@@ -52,7 +52,7 @@ public record Security(
   }
 
   /** Returns the users that are not marked {@code state: absent}. */
-  public List<User> present() {
+  public List<User> presentUsers() {
     return users.stream().filter(user -> !user.isAbsent()).toList();
   }
 }

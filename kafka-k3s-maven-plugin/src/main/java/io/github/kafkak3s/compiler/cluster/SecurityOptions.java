@@ -88,9 +88,9 @@ public final class SecurityOptions {
     Map<String, String> options = certificate();
     for (Listener listener : open) {
       String prefix = ListenerOption.prefix(listener.name());
-      if (listener.asksCertificate()) {
+      if (listener.requiresCertificate()) {
         options.put(prefix + "ssl.client.auth", "required");
-      } else if (listener.asksPassword()) {
+      } else if (listener.requiresPassword()) {
         options.put(prefix + "sasl.enabled.mechanisms", "SCRAM-SHA-512");
         options.put(
             prefix + "scram-sha-512.sasl.jaas.config",
@@ -101,7 +101,7 @@ public final class SecurityOptions {
         putKey(prefix, tlsPath(listener), options);
       }
       if (security.acceptsTokens(listener)) {
-        options.putAll(security.oauth().get().of(listener, listener.asksPassword()));
+        options.putAll(security.oauth().get().of(listener, listener.requiresPassword()));
         options.putAll(security.oauth().get().validation());
       }
     }

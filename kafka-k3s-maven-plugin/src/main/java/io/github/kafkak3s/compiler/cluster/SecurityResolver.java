@@ -253,13 +253,13 @@ final class SecurityResolver {
     checkCreation(name, spec);
     add(permissions, "write", Resource.TRANSACTIONAL_ID, spec.value(UserSpec.TRANSACTIONS));
     spec.find(UserSpec.STREAMS)
-        .ifPresent(id -> permissions.addAll(ProgramPermissions.ofStreams(id.value())));
+        .ifPresent(id -> permissions.addAll(StreamsAndConnectAcls.ofStreams(id.value())));
     spec.find(UserSpec.CONNECT)
-        .ifPresent(id -> permissions.addAll(ProgramPermissions.ofConnect(id.value())));
+        .ifPresent(id -> permissions.addAll(StreamsAndConnectAcls.ofConnect(id.value())));
     for (UserSpec.Acl acl : Located.values(spec.value(UserSpec.ACLS))) {
       Resource resource = acl.value(UserSpec.Acl.RESOURCE);
       for (Located<UserSpec.Operation> operation : acl.value(UserSpec.Acl.OPERATIONS)) {
-        if (!resource.takes(operation.value()) || !exists(operation.value())) {
+        if (!resource.supports(operation.value()) || !exists(operation.value())) {
           findings.add(
               INVALID_ACL,
               operation.place(),
@@ -346,7 +346,7 @@ final class SecurityResolver {
 
   private String operationsOf(Resource resource) {
     return Arrays.stream(UserSpec.Operation.values())
-        .filter(resource::takes)
+        .filter(resource::supports)
         .filter(this::exists)
         .map(SecurityResolver::word)
         .collect(Collectors.joining(", "));

@@ -34,7 +34,7 @@ record StateTopicCheck(
   void check(KafkaSpec spec) {
     Set<String> ofUsers = spec.value(KafkaSpec.USERS).values().stream()
         .flatMap(user -> user.value().find(UserSpec.CONNECT).stream())
-        .flatMap(groupId -> ProgramPermissions.connectTopics(groupId.value()).stream())
+        .flatMap(groupId -> StreamsAndConnectAcls.connectTopics(groupId.value()).stream())
         .collect(Collectors.toSet());
     topics.forEach((name, topic) -> {
       boolean isConnect = ofUsers.contains(name) || isNamedLikeConnect(name);

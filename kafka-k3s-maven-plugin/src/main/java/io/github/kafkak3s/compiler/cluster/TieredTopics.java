@@ -22,7 +22,7 @@ record TieredTopics(List<Pool> pools, BrokerConfig controller, Findings findings
   private static final String REJECTED = ": Kafka would reject the topic";
 
   /** Returns the property that limits a partition's size on local disk. */
-  static String limitOfDisk(Map<String, String> config) {
+  static String diskLimitProperty(Map<String, String> config) {
     boolean isLocal = config.containsKey(LOCAL_BYTES) || config.containsKey(LOCAL_MILLIS);
     return isTiered(config) && isLocal ? LOCAL_BYTES : "retention.bytes";
   }

@@ -160,7 +160,8 @@ final class TopicResolver {
           status.option().map(definition -> definition.unitHelp(text)).orElse(""));
       return Optional.empty();
     }
-    return Optional.of(status.option().map(definition -> definition.shown(text)).orElse(text));
+    return Optional.of(
+        status.option().map(definition -> definition.normalize(text)).orElse(text));
   }
 
   private void checkReplicas(String name, TopicSpec spec, Map<String, String> config, Place topic) {

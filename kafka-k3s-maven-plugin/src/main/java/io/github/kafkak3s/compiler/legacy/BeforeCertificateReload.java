@@ -43,7 +43,7 @@ record BeforeCertificateReload(Cluster cluster) implements Downgrade {
   public void configMap(ConfigMap map, Pool pool) {
     String script = scriptWithoutCopy(FormatScript.template(cluster, pool), cluster, pool);
     map.getData().put(FormatScript.SCRIPT_KEY, script);
-    if (!FormatScript.isProgram(cluster, pool) && !Probes.waitsForReplicas(cluster, pool)) {
+    if (!FormatScript.runsFormatGuard(cluster, pool) && !Probes.waitsForReplicas(cluster, pool)) {
       map.setBinaryData(Map.of());
     }
   }

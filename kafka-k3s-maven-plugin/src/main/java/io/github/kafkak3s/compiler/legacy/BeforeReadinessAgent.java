@@ -29,7 +29,7 @@ record BeforeReadinessAgent(Cluster cluster) implements Downgrade {
 
   @Override
   public void configMap(ConfigMap map, Pool pool) {
-    if (!FormatScript.isProgram(cluster, pool)) {
+    if (!FormatScript.runsFormatGuard(cluster, pool)) {
       map.setBinaryData(Map.of());
     }
   }

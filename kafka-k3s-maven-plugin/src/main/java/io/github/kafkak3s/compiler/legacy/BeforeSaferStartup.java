@@ -44,7 +44,7 @@ record BeforeSaferStartup(Cluster cluster) implements Downgrade {
       for (String mode : List.of("enforce", "audit", "warn")) {
         labels.put("pod-security.kubernetes.io/" + mode, "restricted");
       }
-      object.getMetadata().setLabels(Labels.withOwn(labels, cluster.labels()));
+      object.getMetadata().setLabels(Labels.withUserEntries(labels, cluster.labels()));
     }
   }
 }

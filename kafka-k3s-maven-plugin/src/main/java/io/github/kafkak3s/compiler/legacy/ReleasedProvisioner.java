@@ -20,7 +20,7 @@ record ReleasedProvisioner(Cluster cluster) implements Downgrade {
       object.getMetadata().getAnnotations().remove(ProgramRenderer.SHA_256);
     } else if (object instanceof Deployment deployment
         && name.equals(ProvisionRenderer.name(cluster))
-        && !cluster.hasGrown()
+        && !cluster.isScaledUp()
         && !cluster.defaults().since(Level.IN_SYNC_READINESS)) {
       deployment.getSpec().setProgressDeadlineSeconds(null);
     }

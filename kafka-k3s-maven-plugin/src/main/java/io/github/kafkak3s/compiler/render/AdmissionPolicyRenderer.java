@@ -65,8 +65,8 @@ public final class AdmissionPolicyRenderer {
     return template
         .replace("@cluster@", cluster.name())
         .replace("@namespace@", cluster.namespace())
-        .replace("@claims@", claims(cluster))
-        .replace("@needed@", needed(cluster))
+        .replace("@claims@", pvcNamePattern(cluster))
+        .replace("@needed@", requiredObjects(cluster))
         .replace("@services@", quoted(services(cluster)))
         .replace(
             "@pools@",
@@ -96,12 +96,13 @@ public final class AdmissionPolicyRenderer {
       Annotations.add(object, PODS, String.join(" ", pods));
     }
 
-    if (compatibility.isPrunedLast(kind) || kind.equals("ConfigMap") && isOfPool(cluster, object)) {
+    if (compatibility.isPrunedLast(kind)
+        || kind.equals("ConfigMap") && isPoolConfigMap(cluster, object)) {
       Annotations.add(object, "argocd.argoproj.io/sync-options", "PruneLast=true");
     }
   }
 
-  private static boolean isOfPool(Cluster cluster, Map<String, Object> object) {
+  private static boolean isPoolConfigMap(Cluster cluster, Map<String, Object> object) {
     Object name = YamlTrees.at(object, "metadata", "name");
     return cluster.pools().stream().anyMatch(pool -> pool.configMapName().equals(name));
   }
@@ -136,12 +137,13 @@ public final class AdmissionPolicyRenderer {
     // Keep the policy, and so protect the cluster, after kubectl delete -k or removal of an
     // Application or Kustomization.
     metadata.setFinalizers(List.of("kafka-k3s/protection"));
-    metadata.setAnnotations(Labels.withOwn(NamespaceRenderer.kept(), cluster.annotations()));
+    metadata.setAnnotations(
+        Labels.withUserEntries(NamespaceRenderer.pruneProtection(), cluster.annotations()));
     return metadata;
   }
 
   /** Returns a regular expression for the PVC names that the StatefulSet controller creates. */
-  private static String claims(Cluster cluster) {
+  private static String pvcNamePattern(Cluster cluster) {
     return cluster.pools().stream()
         .map(pool ->
             "(%s)-%s".formatted(String.join("|", pool.storage().claimNames()), pool.objectName()))
@@ -149,7 +151,7 @@ public final class AdmissionPolicyRenderer {
   }
 
   /** Returns the objects that pods need to start and to find each other. */
-  private static String needed(Cluster cluster) {
+  private static String requiredObjects(Cluster cluster) {
     List<String> needed = new ArrayList<>();
     for (Pool pool : cluster.pools()) {
       needed.add("configmaps/" + pool.configMapName());

@@ -12,9 +12,9 @@ final class Annotations {
    * Returns the {@code prometheus.io} scrape annotations for a port; none if the cluster has a
    * PodMonitor.
    */
-  static Map<String, String> scraped(Metrics metrics, int port) {
+  static Map<String, String> prometheusScrape(Metrics metrics, int port) {
     Map<String, String> annotations = new LinkedHashMap<>();
-    if (!metrics.isMonitored()) {
+    if (!metrics.hasPodMonitor()) {
       annotations.put("prometheus.io/scrape", "true");
       annotations.put("prometheus.io/port", Integer.toString(port));
     }

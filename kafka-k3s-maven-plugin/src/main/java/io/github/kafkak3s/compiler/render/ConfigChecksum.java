@@ -55,7 +55,7 @@ final class ConfigChecksum {
   private static void addShared(Checksum checksum, Cluster cluster, Pool pool) {
     SortedSet<String> properties = new TreeSet<>();
     for (ClusterNode node : pool.nodes()) {
-      properties.add(PropertiesText.write(nodeless(node)));
+      properties.add(PropertiesText.write(withoutPerNodeValues(node)));
     }
     for (String text : properties) {
       checksum.add(text);
@@ -84,7 +84,7 @@ final class ConfigChecksum {
     return content;
   }
 
-  private static Map<String, String> nodeless(ClusterNode node) {
+  private static Map<String, String> withoutPerNodeValues(ClusterNode node) {
     Map<String, String> options = new LinkedHashMap<>(node.options());
     options.replace("node.id", "{id}");
     if (options.replace("controller.quorum.bootstrap.servers", "{controllers}") != null) {

@@ -88,26 +88,30 @@ public final class ExporterRenderer {
 
   static Deployment render(Cluster cluster, Metrics metrics) {
     PodSpec running = PodTemplateRenderer.restricted(cluster);
-    Placement.passOn(metrics.spec().podFields(), running);
+    Placement.applyPodFields(metrics.spec().podFields(), running);
     running.setContainers(List.of(container(cluster, metrics)));
     running.setVolumes(Volumes.ofExporter(cluster));
     return PodTemplateRenderer.deployment(
-        cluster, name(cluster), Labels.EXPORTER, Annotations.scraped(metrics, PORT), running);
+        cluster,
+        name(cluster),
+        Labels.EXPORTER,
+        Annotations.prometheusScrape(metrics, PORT),
+        running);
   }
 
   private static Container container(Cluster cluster, Metrics metrics) {
-    Listener listener = cluster.safestFor(Listener.Purpose.CLIENTS);
+    Listener listener = cluster.mostSecureListener(Listener.Purpose.CLIENTS);
     Container container = Containers.restricted(NAME, metrics.exporter().orElseThrow(), cluster);
     container.setArgs(List.of("--config=env:" + CONFIG, GATES));
     List<EnvVar> variables = new ArrayList<>();
     variables.add(new EnvVar(CONFIG, configuration(cluster, listener), null));
-    if (listener.asksPassword()) {
+    if (listener.requiresPassword()) {
       variables.add(password(User.secretName(cluster.name(), Metrics.USER)));
     }
     container.setEnv(variables);
     container.setPorts(List.of(Containers.port(Metrics.PORT_NAME, PORT)));
-    container.setReadinessProbe(Probes.connecting(Metrics.PORT_NAME, 10, 5, 3));
-    container.setLivenessProbe(Probes.connecting(Metrics.PORT_NAME, 10, 5, 6));
+    container.setReadinessProbe(Probes.tcpProbe(Metrics.PORT_NAME, 10, 5, 3));
+    container.setLivenessProbe(Probes.tcpProbe(Metrics.PORT_NAME, 10, 5, 6));
     container.setResources(
         Containers.resources(Map.of("cpu", "20m", "memory", "128Mi"), Map.of("memory", "256Mi")));
     container.setVolumeMounts(Volumes.mountsOfExporter(cluster));
@@ -127,11 +131,11 @@ public final class ExporterRenderer {
       text.append("    tls:\n");
       file(text, "ca_file", "ca.crt");
     }
-    if (listener.asksCertificate()) {
+    if (listener.requiresCertificate()) {
       file(text, "cert_file", "tls.crt");
       file(text, "key_file", "tls.key");
       text.append("      reload_interval: 1m\n");
-    } else if (listener.asksPassword()) {
+    } else if (listener.requiresPassword()) {
       text.append(SASL.formatted(Metrics.USER, PASSWORD));
     }
     if (checksCertificates) {

@@ -13,18 +13,18 @@ final class FluxExemption {
 
   /** Adds the opt-out annotation if the object contains text that Flux would substitute. */
   static void exempt(Map<String, Object> object) {
-    if (isTouched(object)) {
+    if (containsVariables(object)) {
       Annotations.add(object, SUBSTITUTE, "disabled");
     }
   }
 
-  private static boolean isTouched(Object tree) {
+  private static boolean containsVariables(Object tree) {
     if (tree instanceof Map<?, ?> map) {
-      return isTouched(map.keySet()) || isTouched(map.values());
+      return containsVariables(map.keySet()) || containsVariables(map.values());
     }
     if (tree instanceof Iterable<?> items) {
       for (Object item : items) {
-        if (isTouched(item)) {
+        if (containsVariables(item)) {
           return true;
         }
       }

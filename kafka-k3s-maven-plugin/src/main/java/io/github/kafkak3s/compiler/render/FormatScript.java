@@ -101,8 +101,8 @@ public final class FormatScript {
   }
 
   public static String template(Cluster cluster, Pool pool) {
-    if (cluster.formsItself()) {
-      return TEMPLATE.replace("@controller@", isProgram(cluster, pool) ? CONTROLLER : "");
+    if (cluster.bootstrapsAutomatically()) {
+      return TEMPLATE.replace("@controller@", runsFormatGuard(cluster, pool) ? CONTROLLER : "");
     }
     return BY_POLICY;
   }
@@ -110,8 +110,8 @@ public final class FormatScript {
   /**
    * Returns whether the pool's pods run the program that decides if an empty disk may be formatted.
    */
-  public static boolean isProgram(Cluster cluster, Pool pool) {
-    return cluster.formsItself() && pool.has(Role.CONTROLLER);
+  public static boolean runsFormatGuard(Cluster cluster, Pool pool) {
+    return cluster.bootstrapsAutomatically() && pool.has(Role.CONTROLLER);
   }
 
   /**
@@ -121,7 +121,7 @@ public final class FormatScript {
   static String policy(Cluster cluster) {
     KafkaSpec spec = cluster.spec();
     StringBuilder policy = new StringBuilder("bootstrap=" + spec.value(KafkaSpec.BOOTSTRAP) + "\n");
-    if (!cluster.formsItself()) {
+    if (!cluster.bootstrapsAutomatically()) {
       for (String pod : new TreeSet<>(Located.values(spec.value(KafkaSpec.REFORMAT)))) {
         policy.append("reformat=").append(pod).append('\n');
       }

@@ -42,7 +42,7 @@ public final class Labels {
     ObjectMeta metadata = new ObjectMeta();
     metadata.setName(name);
     metadata.setNamespace(cluster.namespace());
-    metadata.setLabels(withOwn(common(cluster), cluster.labels()));
+    metadata.setLabels(withUserEntries(common(cluster), cluster.labels()));
     metadata.setAnnotations(new LinkedHashMap<>(cluster.annotations()));
     return metadata;
   }
@@ -65,7 +65,7 @@ public final class Labels {
     for (Role role : pool.roles()) {
       labels.put(of(role), YES);
     }
-    return withOwn(labels, Located.values(pool.spec().value(PoolSpec.POD_LABELS)));
+    return withUserEntries(labels, Located.values(pool.spec().value(PoolSpec.POD_LABELS)));
   }
 
   /**
@@ -107,7 +107,8 @@ public final class Labels {
   }
 
   /** Adds the user's entries to the generated entries without overriding any. */
-  public static Map<String, String> withOwn(Map<String, String> ours, Map<String, String> users) {
+  public static Map<String, String> withUserEntries(
+      Map<String, String> ours, Map<String, String> users) {
     for (Map.Entry<String, String> entry : users.entrySet()) {
       ours.putIfAbsent(entry.getKey(), entry.getValue());
     }

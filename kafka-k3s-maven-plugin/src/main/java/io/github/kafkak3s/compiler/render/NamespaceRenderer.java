@@ -19,21 +19,21 @@ final class NamespaceRenderer {
 
     Map<String, String> labels = new LinkedHashMap<>(Labels.OF_NAMESPACE);
     for (String mode : new String[] {"enforce", "audit", "warn"}) {
-      if (!mode.equals("enforce") || isKafkas(cluster)) {
+      if (!mode.equals("enforce") || isDedicatedToKafka(cluster)) {
         labels.put("pod-security.kubernetes.io/" + mode, "restricted");
       }
     }
     ObjectMeta metadata = new ObjectMeta();
     metadata.setName(cluster.namespace());
-    metadata.setLabels(Labels.withOwn(labels, cluster.labels()));
-    metadata.setAnnotations(Labels.withOwn(kept(), cluster.annotations()));
+    metadata.setLabels(Labels.withUserEntries(labels, cluster.labels()));
+    metadata.setAnnotations(Labels.withUserEntries(pruneProtection(), cluster.annotations()));
     Namespace namespace = new Namespace();
     namespace.setMetadata(metadata);
     return namespace;
   }
 
   /** Returns the annotations that stop Argo CD and Flux from deleting an object. */
-  static Map<String, String> kept() {
+  static Map<String, String> pruneProtection() {
     Map<String, String> annotations = new LinkedHashMap<>();
     annotations.put("argocd.argoproj.io/sync-options", "Prune=false,Delete=false");
     annotations.put("kustomize.toolkit.fluxcd.io/prune", "disabled");
@@ -41,7 +41,7 @@ final class NamespaceRenderer {
   }
 
   /** Returns whether the namespace is named after Kafka or the cluster: {@code kafka-prod}. */
-  private static boolean isKafkas(Cluster cluster) {
+  private static boolean isDedicatedToKafka(Cluster cluster) {
     String words = "-" + cluster.namespace() + "-";
     return words.contains("-kafka-") || words.contains("-" + cluster.name() + "-");
   }

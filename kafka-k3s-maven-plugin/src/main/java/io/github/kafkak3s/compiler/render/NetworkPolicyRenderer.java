@@ -31,13 +31,13 @@ final class NetworkPolicyRenderer {
     List<NetworkPolicyPort> ofNodes = ports(cluster, Listener.Purpose.BROKERS);
     ofNodes.addAll(ports(cluster, Listener.Purpose.CONTROLLERS));
     rules.add(new NetworkPolicyIngressRule(List.of(peer(nodes)), ofNodes));
-    if (cluster.isProvisioned()) {
+    if (cluster.needsProvisioner()) {
       LabelSelector provision = Labels.helperSelector(cluster, Labels.PROVISION);
       List<NetworkPolicyPort> ports = new ArrayList<>();
-      ports.add(port(cluster.safestFor(Listener.Purpose.BROKERS).port()));
+      ports.add(port(cluster.mostSecureListener(Listener.Purpose.BROKERS).port()));
       if (cluster.hasPasswords()) {
         // The provisioner verifies passwords on the client listener.
-        ports.add(port(cluster.safestFor(Listener.Purpose.CLIENTS).port()));
+        ports.add(port(cluster.mostSecureListener(Listener.Purpose.CLIENTS).port()));
       }
       rules.add(new NetworkPolicyIngressRule(List.of(peer(provision)), ports));
     }

@@ -29,7 +29,7 @@ public final class Placement {
   private Placement() {}
 
   /** Copies the {@link PodSpecFields} from kafka.yaml to a pod. */
-  static void passOn(Map<String, Located<Object>> fields, PodSpec pod) {
+  static void applyPodFields(Map<String, Located<Object>> fields, PodSpec pod) {
     Located.values(fields).forEach(pod::setAdditionalProperty);
     pod.setAdditionalProperty(TOLERATIONS, tolerations(fields));
   }
@@ -43,7 +43,7 @@ public final class Placement {
   public static Affinity affinity(Cluster cluster, Pool pool, List<Role> roles) {
     Optional<String> written = pool.spec().given(PoolSpec.ZONE);
     NodeAffinity zone = written.isPresent() ? inZone(written.get()) : null;
-    PodAntiAffinity apart = apart(cluster, pool, roles);
+    PodAntiAffinity apart = antiAffinity(cluster, pool, roles);
     if (zone == null && apart == null) {
       return null;
     }
@@ -89,14 +89,14 @@ public final class Placement {
     return affinity;
   }
 
-  private static PodAntiAffinity apart(Cluster cluster, Pool pool, List<Role> roles) {
+  private static PodAntiAffinity antiAffinity(Cluster cluster, Pool pool, List<Role> roles) {
     PoolSpec.Spread spread = pool.spec().value(PoolSpec.SPREAD);
     if (spread == PoolSpec.Spread.NONE) {
       return null;
     }
     List<PodAffinityTerm> terms = new ArrayList<>();
     for (Role role : roles) {
-      terms.add(notWith(cluster, role));
+      terms.add(antiAffinityTerm(cluster, role));
     }
     PodAntiAffinity affinity = new PodAntiAffinity();
     if (spread == PoolSpec.Spread.REQUIRED) {
@@ -124,7 +124,7 @@ public final class Placement {
     return roles.subList(0, 1);
   }
 
-  private static PodAffinityTerm notWith(Cluster cluster, Role role) {
+  private static PodAffinityTerm antiAffinityTerm(Cluster cluster, Role role) {
     PodAffinityTerm term = new PodAffinityTerm();
     term.setTopologyKey("kubernetes.io/hostname");
     term.setLabelSelector(Labels.selector(Labels.selectingNodes(cluster, Optional.of(role))));

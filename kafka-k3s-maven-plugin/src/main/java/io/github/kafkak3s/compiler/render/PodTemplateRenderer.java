@@ -35,9 +35,10 @@ public final class PodTemplateRenderer {
         .ifPresent(text -> annotations.put(RESTART, text));
     Optional<Integer> jmxPort = cluster.metrics().flatMap(Metrics::jmxPort);
     if (jmxPort.isPresent()) {
-      annotations.putAll(Annotations.scraped(cluster.metrics().get(), jmxPort.get()));
+      annotations.putAll(Annotations.prometheusScrape(cluster.metrics().get(), jmxPort.get()));
     }
-    Labels.withOwn(annotations, Located.values(pool.spec().value(PoolSpec.POD_ANNOTATIONS)));
+    Labels.withUserEntries(
+        annotations, Located.values(pool.spec().value(PoolSpec.POD_ANNOTATIONS)));
     return template(Labels.ofPods(cluster, pool), annotations, spec(cluster, pool));
   }
 
@@ -90,7 +91,7 @@ public final class PodTemplateRenderer {
         .ifPresent(user -> spec.setSecurityContext(security(user)));
     spec.setTerminationGracePeriodSeconds((long) pool.spec().value(PoolSpec.GRACE));
     spec.setAffinity(Placement.affinity(cluster, pool));
-    Placement.passOn(pool.spec().podFields(), spec);
+    Placement.applyPodFields(pool.spec().podFields(), spec);
     spec.setAdditionalProperty(Placement.TOLERATIONS, Placement.tolerations(pool));
     spec.setInitContainers(List.of(Containers.format(cluster, pool)));
     spec.setContainers(List.of(Containers.kafka(cluster, pool)));

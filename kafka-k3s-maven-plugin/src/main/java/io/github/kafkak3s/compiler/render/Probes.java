@@ -46,7 +46,7 @@ public final class Probes {
     while (minutes < reading + MINUTES_TO_REGISTER && minutes < MAX_MINUTES) {
       minutes *= 2;
     }
-    return connecting(portName(cluster, pool), 5, 2, minutes * 60 / 5);
+    return tcpProbe(portName(cluster, pool), 5, 2, minutes * 60 / 5);
   }
 
   static Probe readiness(Cluster cluster, Pool pool) {
@@ -60,7 +60,7 @@ public final class Probes {
 
   /** Returns a readiness probe that only checks whether the port is open. */
   public static Probe portReadiness(Cluster cluster, Pool pool) {
-    return connecting(portName(cluster, pool), 5, 2, 3);
+    return tcpProbe(portName(cluster, pool), 5, 2, 3);
   }
 
   /** Returns the JVM option that loads the readiness agent. */
@@ -78,12 +78,11 @@ public final class Probes {
 
   /** Returns a lenient liveness probe, because restarting a busy broker is worse than waiting. */
   static Probe liveness(Cluster cluster, Pool pool) {
-    return connecting(portName(cluster, pool), 10, 5, 6);
+    return tcpProbe(portName(cluster, pool), 10, 5, 6);
   }
 
   /** Returns a TCP probe for a named port. */
-  static Probe connecting(
-      String port, int periodSeconds, int timeoutSeconds, int failureThreshold) {
+  static Probe tcpProbe(String port, int periodSeconds, int timeoutSeconds, int failureThreshold) {
     TCPSocketAction connect = new TCPSocketAction();
     connect.setPort(new IntOrString(port));
     Probe probe = new Probe();

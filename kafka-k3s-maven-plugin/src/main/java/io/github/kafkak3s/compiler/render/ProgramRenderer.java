@@ -41,7 +41,7 @@ public final class ProgramRenderer {
 
   /** Returns whether the pods of a pool run any part of {@code node.jar}. */
   public static boolean needsNodeJar(Cluster cluster, Pool pool) {
-    return FormatScript.isProgram(cluster, pool)
+    return FormatScript.runsFormatGuard(cluster, pool)
         || Probes.waitsForReplicas(cluster, pool)
         || cluster.security().isPresent();
   }

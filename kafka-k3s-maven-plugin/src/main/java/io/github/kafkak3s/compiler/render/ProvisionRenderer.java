@@ -105,7 +105,7 @@ public final class ProvisionRenderer {
   /** Returns the provisioner's pod spec, without containers. */
   public static PodSpec pod(Cluster cluster, List<String> states, String program) {
     PodSpec spec = PodTemplateRenderer.restricted(cluster);
-    Placement.passOn(PodSpecFields.ofProvision(cluster.spec()), spec);
+    Placement.applyPodFields(PodSpecFields.ofProvision(cluster.spec()), spec);
     spec.setVolumes(Volumes.ofProvision(cluster, states, program));
     return spec;
   }

@@ -55,8 +55,8 @@ public final class ProvisionState {
       MetadataVersions.features(cluster.metadataVersion().get())
           .forEach((name, level) -> text.append("feature " + name + "=" + level + "\n"));
     }
-    if (cluster.hasGrown()) {
-      GrowthState.add(cluster, text);
+    if (cluster.isScaledUp()) {
+      ScaleUpState.add(cluster, text);
     }
     for (Topic topic : cluster.topics()) {
       text.append("topic ").append(topic.name()).append(topic.isAbsent() ? " absent" : "");
@@ -101,7 +101,7 @@ public final class ProvisionState {
 
   /** Returns the properties of a superuser client that connects to the inter-broker listener. */
   static String client(Cluster cluster) {
-    int port = cluster.safestFor(Listener.Purpose.BROKERS).port();
+    int port = cluster.mostSecureListener(Listener.Purpose.BROKERS).port();
     List<String> servers = cluster.brokers().stream()
         .limit(MAX_SERVERS)
         .map(node -> node.host() + ":" + port)
@@ -117,7 +117,7 @@ public final class ProvisionState {
 
   /** Returns the bootstrap servers for regular clients. */
   static String userServers(Cluster cluster) {
-    int port = cluster.safestFor(Listener.Purpose.CLIENTS).port();
+    int port = cluster.mostSecureListener(Listener.Purpose.CLIENTS).port();
     return cluster.bootstrapHost() + ":" + port;
   }
 }

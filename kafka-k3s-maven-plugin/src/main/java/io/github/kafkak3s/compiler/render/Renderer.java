@@ -97,7 +97,7 @@ public final class Renderer {
         .filter(security -> security.issuer().isPresent())
         .ifPresent(this::addCertificates);
     cluster.metrics().ifPresent(this::addMetrics);
-    if (cluster.isProvisioned() && !compatibility.replaceProvisioner(this::addByContent)) {
+    if (cluster.needsProvisioner() && !compatibility.replaceProvisioner(this::addWithHashedName)) {
       addProvision();
     }
     if (cluster.hasAdmissionPolicy()) {
@@ -123,7 +123,8 @@ public final class Renderer {
 
   private void addCertificates(Security security) {
     add(CertificateRenderer.ofNodes(cluster, security));
-    if (cluster.hasExporter() && cluster.safestFor(Listener.Purpose.CLIENTS).asksCertificate()) {
+    if (cluster.hasExporter()
+        && cluster.mostSecureListener(Listener.Purpose.CLIENTS).requiresCertificate()) {
       add(CertificateRenderer.ofUser(cluster, security, Metrics.USER));
     }
   }
@@ -133,7 +134,7 @@ public final class Renderer {
       add(ExporterRenderer.render(cluster, metrics));
       add(NetworkPolicyRenderer.ofExporter(cluster, metrics));
     }
-    if (metrics.isMonitored()) {
+    if (metrics.hasPodMonitor()) {
       add(MonitoringRenderer.podMonitor(cluster));
     }
     if (metrics.spec().value(MetricsSpec.ALERTS)) {
@@ -148,7 +149,7 @@ public final class Renderer {
    * Adds an object with its content hash appended to its name, and returns that name. The file name
    * and patch targets use the name without the hash.
    */
-  private String addByContent(HasMetadata object) {
+  private String addWithHashedName(HasMetadata object) {
     Map<String, Object> tree = new LinkedHashMap<>(patches.applyTo(tree(object, Optional.empty())));
     Map<String, Object> metadata = Annotations.copyOf((Map<?, ?>) tree.get("metadata"));
     String name = (String) metadata.get("name");

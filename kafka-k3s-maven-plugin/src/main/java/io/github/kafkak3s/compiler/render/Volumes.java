@@ -158,7 +158,7 @@ public final class Volumes {
       return List.of();
     }
     Security security = cluster.security().get();
-    boolean isKnown = cluster.safestFor(Listener.Purpose.CLIENTS).asksCertificate();
+    boolean isKnown = cluster.mostSecureListener(Listener.Purpose.CLIENTS).requiresCertificate();
     List<Map<String, Object>> items = new ArrayList<>();
     for (String key : isKnown ? List.of("ca.crt", "tls.crt", "tls.key") : List.of("ca.crt")) {
       items.add(Map.of("key", key, "path", key));
@@ -180,7 +180,7 @@ public final class Volumes {
   /** Returns a projected volume with one password file per user. */
   private static Volume passwords(Cluster cluster) {
     List<Map<String, Object>> sources = new ArrayList<>();
-    for (User user : cluster.security().orElseThrow().present()) {
+    for (User user : cluster.security().orElseThrow().presentUsers()) {
       Map<String, Object> item = Map.of("key", "password", "path", user.name());
       sources.add(Map.of(
           "secret",

@@ -45,7 +45,7 @@ final class ClusterSecrets {
   }
 
   /** Returns whether the plugin, rather than cert-manager, issues the brokers' certificate. */
-  boolean needsAuthority() {
+  boolean needsOwnCa() {
     return security.issuer().isEmpty();
   }
 
@@ -53,23 +53,23 @@ final class ClusterSecrets {
    * Returns the name of the Secret with the CA certificate and key. It is created first, and a
    * cert-manager issuer can use it unchanged.
    */
-  String authorityName() {
+  String caSecretName() {
     return cluster.name() + "-ca";
   }
 
   /** Returns the name of the Secret with the certificate of brokers and controllers. */
-  String nodesName() {
+  String nodeSecretName() {
     return security.secretName();
   }
 
   /** Returns the kubectl command that exports these Secrets from the running cluster. */
   String kubectlGet() {
     Set<String> names = new LinkedHashSet<>();
-    if (needsAuthority()) {
-      names.add(authorityName());
+    if (needsOwnCa()) {
+      names.add(caSecretName());
     }
     // Every TLS cluster has this Secret, so an empty result means the wrong kubectl context.
-    names.add(nodesName());
+    names.add(nodeSecretName());
     names.addAll(names());
     return "kubectl -n %s get secret --ignore-not-found -o yaml %s"
         .formatted(cluster.namespace(), String.join(" ", names));
@@ -77,7 +77,7 @@ final class ClusterSecrets {
 
   /** Returns the manifest of the CA Secret. */
   String manifest(Authority authority) throws GeneralSecurityException {
-    return secret(authorityName(), TLS, pair(authority.identity()));
+    return secret(caSecretName(), TLS, pair(authority.identity()));
   }
 
   /**
@@ -98,15 +98,17 @@ final class ClusterSecrets {
   /** Returns the names of all Secrets except the CA, in display order. */
   List<String> names() {
     List<String> names = new ArrayList<>();
-    if (needsAuthority()) {
+    if (needsOwnCa()) {
       names.add(security.secretName());
     }
     if (security.authentication() == Authentication.NONE) {
       names.add(clientName());
     }
     // With mutual-tls and cert-manager, cert-manager issues the user Secrets.
-    if (needsAuthority() || security.authentication() != Authentication.MUTUAL_TLS) {
-      security.present().forEach(user -> names.add(User.secretName(cluster.name(), user.name())));
+    if (needsOwnCa() || security.authentication() != Authentication.MUTUAL_TLS) {
+      security
+          .presentUsers()
+          .forEach(user -> names.add(User.secretName(cluster.name(), user.name())));
     }
     return names;
   }
@@ -120,7 +122,7 @@ final class ClusterSecrets {
   /** Returns the namespace that needs a copy of each user Secret, by Secret name. */
   Map<String, String> copies() {
     Map<String, String> copies = new LinkedHashMap<>();
-    for (User user : security.present()) {
+    for (User user : security.presentUsers()) {
       user.namespace()
           .filter(namespace -> !namespace.equals(cluster.namespace()))
           .ifPresent(
@@ -149,7 +151,7 @@ final class ClusterSecrets {
     }
     Map<String, String> data = new LinkedHashMap<>();
     Map<String, String> client = new LinkedHashMap<>();
-    Listener inside = cluster.safestFor(Listener.Purpose.CLIENTS);
+    Listener inside = cluster.mostSecureListener(Listener.Purpose.CLIENTS);
     client.put("bootstrap.servers", cluster.bootstrapHost() + ":" + inside.port());
     client.put("security.protocol", "SSL");
     if (authority.isPresent()) {
@@ -161,7 +163,7 @@ final class ClusterSecrets {
     }
     String type = "Opaque";
     if (!name.equals(clientName())) {
-      String user = security.present().stream()
+      String user = security.presentUsers().stream()
           .map(User::name)
           .filter(each -> User.secretName(cluster.name(), each).equals(name))
           .findFirst()

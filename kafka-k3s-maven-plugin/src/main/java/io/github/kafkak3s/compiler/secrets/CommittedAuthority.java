@@ -54,8 +54,8 @@ public record CommittedAuthority(Path file, boolean isInUse, boolean isNew) {
 
   private static boolean isEncrypted(Cluster cluster, Bundle bundle) {
     ClusterSecrets secrets = new ClusterSecrets(cluster);
-    Set<String> names = Set.of(secrets.authorityName(), secrets.nodesName());
-    return secrets.needsAuthority()
+    Set<String> names = Set.of(secrets.caSecretName(), secrets.nodeSecretName());
+    return secrets.needsOwnCa()
         && bundle.files().values().stream().anyMatch(text -> text.contains("Secret\n"))
         && SecretSource.of(ManifestSet.of(bundle, "", new Findings()).objects()).stream()
             .anyMatch(source -> names.contains(source.name()));
@@ -80,7 +80,7 @@ public record CommittedAuthority(Path file, boolean isInUse, boolean isNew) {
    * @return whether the file was written
    * @throws GeneralSecurityException if the file holds a different CA
    */
-  boolean keep(X509Certificate certificate) throws IOException, GeneralSecurityException {
+  boolean verifyOrWrite(X509Certificate certificate) throws IOException, GeneralSecurityException {
     if (!Files.exists(file)) {
       write(certificate);
       return true;

@@ -55,7 +55,7 @@ public record ForwardedClient(ClientOptions client, Map<String, String> tls) {
         (option.startsWith("ssl.") ? tls : client).putIfAbsent(option, options.getProperty(option));
       }
       trust(tls, secret, cluster.security().orElseThrow(), secrets);
-      if (listener.asksCertificate()) {
+      if (listener.requiresCertificate()) {
         authenticate(tls, secret);
       }
     }
@@ -67,7 +67,7 @@ public record ForwardedClient(ClientOptions client, Map<String, String> tls) {
 
   /** Returns the listener that the client connects to. */
   public static Listener listener(Cluster cluster) {
-    return cluster.safestFor(Listener.Purpose.CLIENTS);
+    return cluster.mostSecureListener(Listener.Purpose.CLIENTS);
   }
 
   /** Writes the client files with owner-only permissions. */

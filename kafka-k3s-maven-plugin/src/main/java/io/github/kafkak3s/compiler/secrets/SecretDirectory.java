@@ -63,14 +63,14 @@ public final class SecretDirectory {
 
   /** Returns whether the directory has none of the cluster's Secrets. */
   public boolean isEmpty() {
-    return !exists(secrets.authorityName()) && secrets.names().stream().noneMatch(this::exists);
+    return !exists(secrets.caSecretName()) && secrets.names().stream().noneMatch(this::exists);
   }
 
   /**
    * Returns whether the cluster's existing Secrets must be fetched before new Secrets are
    * generated.
    */
-  public boolean lacksThoseOfCluster() {
+  public boolean mustFetchFirst() {
     return committed.isInUse() && isEmpty() && !Files.exists(path.resolve(FETCHED));
   }
 
@@ -96,7 +96,7 @@ public final class SecretDirectory {
    *     the CA cannot sign
    */
   public Result complete() throws IOException, GeneralSecurityException {
-    Set<String> names = new HashSet<>(Set.of(secrets.authorityName()));
+    Set<String> names = new HashSet<>(Set.of(secrets.caSecretName()));
     for (String name : secrets.names()) {
       if (!names.add(name)) {
         throw new GeneralSecurityException("the Secret " + name
@@ -104,13 +104,13 @@ public final class SecretDirectory {
       }
     }
     PrivateDirectory directory = PrivateDirectory.at(path);
-    if (lacksThoseOfCluster()) {
+    if (mustFetchFirst()) {
       throw new GeneralSecurityException(
-          secrets.needsAuthority()
+          secrets.needsOwnCa()
               ? "the cluster has a certificate authority, and its key is not there"
               : "the cluster has users, and their passwords are not there");
     }
-    takeFetched(directory);
+    importFetched(directory);
     List<String> missing = new ArrayList<>();
     List<String> kept = new ArrayList<>();
     for (String name : secrets.names()) {
@@ -119,11 +119,12 @@ public final class SecretDirectory {
     Optional<String> newAuthority = Optional.empty();
     Optional<Authority> authority = Optional.empty();
     boolean isCommittable = false;
-    if (secrets.needsAuthority()) {
-      String name = secrets.authorityName();
+    if (secrets.needsOwnCa()) {
+      String name = secrets.caSecretName();
       if (exists(name)) {
         authority = missing.isEmpty() ? findAuthority(name) : Optional.of(authority(name));
-        isCommittable = authority.isPresent() && committed.keep(authority.get().certificate());
+        isCommittable =
+            authority.isPresent() && committed.verifyOrWrite(authority.get().certificate());
       } else if (!missing.isEmpty()) {
         // Brokers and clients must trust the same CA, so a missing CA is never regenerated.
         if (!kept.isEmpty()) {
@@ -161,7 +162,7 @@ public final class SecretDirectory {
       String original = each.getKey();
       String name = each.getValue() + "_" + original;
       Optional<String> copy = Files.exists(file(original))
-          ? SecretManifest.in(each.getValue(), text(original))
+          ? SecretManifest.copyToNamespace(each.getValue(), text(original))
           : Optional.empty();
       if (copy.isPresent() && !(Files.exists(file(name)) && text(name).equals(copy.get()))) {
         directory.replace(name + SUFFIX, copy.get());
@@ -171,7 +172,7 @@ public final class SecretDirectory {
   }
 
   /** Splits the fetched Secrets into separate files, without overwriting existing files. */
-  private void takeFetched(PrivateDirectory directory)
+  private void importFetched(PrivateDirectory directory)
       throws IOException, GeneralSecurityException {
     Path fetched = path.resolve(FETCHED);
     if (!Files.exists(fetched)) {
@@ -183,9 +184,9 @@ public final class SecretDirectory {
           FETCHED + " has no Secret: kubectl failed, or its context is another cluster");
     }
     List<String> names = new ArrayList<>(secrets.names());
-    if (secrets.needsAuthority()) {
-      names.add(0, secrets.authorityName());
-      requireSameAuthority(found.getOrDefault(secrets.authorityName(), ""));
+    if (secrets.needsOwnCa()) {
+      names.add(0, secrets.caSecretName());
+      requireSameAuthority(found.getOrDefault(secrets.caSecretName(), ""));
     }
     for (String name : names) {
       if (found.containsKey(name) && !Files.exists(file(name))) {
@@ -196,7 +197,7 @@ public final class SecretDirectory {
   }
 
   private void requireSameAuthority(String fetched) throws IOException, GeneralSecurityException {
-    String name = secrets.authorityName();
+    String name = secrets.caSecretName();
     Optional<String> certificate = SecretManifest.read(fetched, ClusterSecrets.CERTIFICATE);
     if (certificate.isPresent()
         && exists(name)

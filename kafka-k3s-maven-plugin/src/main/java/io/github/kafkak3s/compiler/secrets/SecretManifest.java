@@ -51,8 +51,8 @@ final class SecretManifest {
         answer.textAt("kind").equals("List") ? answer.itemsAt("items") : List.of(answer);
     for (YamlNode item : items) {
       if (item.textAt("kind").equals("Secret") && item.at("metadata") instanceof YamlMap named) {
-        Map<String, Object> metadata = chosen(named, "name", "namespace", "labels");
-        Map<String, Object> secret = chosen(item, "apiVersion", "kind", "type", "data");
+        Map<String, Object> metadata = pickKeys(named, "name", "namespace", "labels");
+        Map<String, Object> secret = pickKeys(item, "apiVersion", "kind", "type", "data");
         secret.put("metadata", metadata);
         secrets.put(named.textAt("name"), YamlWriter.write(secret));
       }
@@ -60,7 +60,7 @@ final class SecretManifest {
     return secrets;
   }
 
-  private static Map<String, Object> chosen(YamlNode node, String... keys) {
+  private static Map<String, Object> pickKeys(YamlNode node, String... keys) {
     Map<String, Object> chosen = new LinkedHashMap<>();
     for (String key : keys) {
       if (node.at(key) != null) {
@@ -71,14 +71,14 @@ final class SecretManifest {
   }
 
   /** Returns a copy of the Secret for another namespace, or empty if it is encrypted. */
-  static Optional<String> in(String namespace, String text) {
+  static Optional<String> copyToNamespace(String namespace, String text) {
     YamlNode secret = parse(text);
     if (secret == null || secret.at("sops") != null) {
       return Optional.empty();
     }
-    Map<String, Object> metadata = chosen(secret.at("metadata"), "name", "labels");
+    Map<String, Object> metadata = pickKeys(secret.at("metadata"), "name", "labels");
     metadata.put("namespace", namespace);
-    Map<String, Object> copy = chosen(secret, "apiVersion", "kind", "type", "data", "stringData");
+    Map<String, Object> copy = pickKeys(secret, "apiVersion", "kind", "type", "data", "stringData");
     copy.put("metadata", metadata);
     return Optional.of(YamlWriter.write(copy));
   }

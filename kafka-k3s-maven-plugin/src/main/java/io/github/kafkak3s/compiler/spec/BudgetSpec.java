@@ -44,9 +44,9 @@ public record BudgetSpec(Kind kind, OptionalInt number) {
       if (scalar.isPlain() && text.matches("[1-9][0-9]{0,3}")) {
         return Optional.of(new BudgetSpec(Kind.NUMBER, OptionalInt.of(Integer.parseInt(text))));
       }
-      return Types.isNot(
+      return Types.reportInvalid(
           scalar,
-          words(),
+          description(),
           text.equals("0") ? "a budget of 0 makes nodes impossible to drain; use none" : "",
           WRONG_TYPE,
           findings);
@@ -62,7 +62,7 @@ public record BudgetSpec(Kind kind, OptionalInt number) {
     }
 
     @Override
-    public String words() {
+    public String description() {
       return "auto, none, or an integer from 1 to 9999";
     }
   }

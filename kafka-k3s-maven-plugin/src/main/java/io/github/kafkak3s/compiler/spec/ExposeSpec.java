@@ -22,7 +22,7 @@ public final class ExposeSpec extends Fields<ExposeSpec> {
           + " `kafka-0.kafka.example.com`.");
   public static final Field<ExposeSpec, Integer> PORT = SHAPE.optional(
       "port",
-      Types.whole(1, 65535),
+      Types.integer(1, 65535),
       "443 for `Traefik`; the listener's port for `LoadBalancer`",
       "The bootstrap port. Required for `NodePort`. If brokers share a host, each broker"
           + " uses this port + 1 + its node id.");

@@ -93,7 +93,8 @@ final class FieldTypes {
     public Optional<Quantity> parse(YamlScalar scalar, Findings findings) {
       Optional<Quantity> quantity = Quantity.parse(scalar.text());
       if (quantity.isEmpty() || quantity.get().amount().signum() == 0) {
-        return Types.isNot(scalar, words(), bytes(scalar.text()), WRONG_TYPE, findings);
+        return Types.reportInvalid(
+            scalar, description(), bytes(scalar.text()), WRONG_TYPE, findings);
       }
       return quantity;
     }
@@ -113,7 +114,7 @@ final class FieldTypes {
     }
 
     @Override
-    public String words() {
+    public String description() {
       return "a Kubernetes quantity such as 500m, 512Mi or 10Gi";
     }
 
@@ -133,9 +134,9 @@ final class FieldTypes {
       int size = matcher.matches() ? Integer.parseInt(matcher.group(1)) : 0;
       boolean giga = matcher.matches() && matcher.group(2).equalsIgnoreCase("g");
       if (size == 0 || giga && size > 1024) {
-        return Types.isNot(
+        return Types.reportInvalid(
             scalar,
-            words(),
+            description(),
             scalar.text().endsWith("i") ? "the JVM does not know Mi and Gi: use m or g" : "",
             WRONG_TYPE,
             findings);
@@ -149,7 +150,7 @@ final class FieldTypes {
     }
 
     @Override
-    public String words() {
+    public String description() {
       return "a JVM heap size such as 512m or 2g";
     }
   }
@@ -160,7 +161,7 @@ final class FieldTypes {
     @Override
     public Optional<Map<String, Option>> read(YamlNode node, Findings findings) {
       if (!(node instanceof YamlMap map)) {
-        return Types.wrong(node, words(), findings);
+        return Types.reportWrongType(node, description(), findings);
       }
       Map<String, Option> options = new TreeMap<>();
       for (YamlMap.Entry entry : map.entries()) {
@@ -193,7 +194,7 @@ final class FieldTypes {
       }
       String help =
           node instanceof YamlMap ? "write the full name on one line: log.retention.hours: 72" : "";
-      return Types.wrong(
+      return Types.reportWrongType(
           node, "a string, a number, true or false, or a list of them", help, findings);
     }
 
@@ -207,7 +208,7 @@ final class FieldTypes {
     }
 
     @Override
-    public String words() {
+    public String description() {
       return "a map of Kafka options";
     }
   }

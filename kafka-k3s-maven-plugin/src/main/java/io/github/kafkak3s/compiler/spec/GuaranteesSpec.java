@@ -41,12 +41,12 @@ public final class GuaranteesSpec extends Fields<GuaranteesSpec> {
 
     public static final Field<Failures, Integer> NODES = SHAPE.optional(
         "nodeFailures",
-        Types.whole(0, 100),
+        Types.integer(0, 100),
         "none",
         "The number of Kubernetes nodes that may fail at once, with all their pods.");
     public static final Field<Failures, Integer> ZONES = SHAPE.optional(
         "zoneFailures",
-        Types.whole(0, 100),
+        Types.integer(0, 100),
         "none",
         "The number of zones that may fail at once, with all their Kubernetes nodes.");
 

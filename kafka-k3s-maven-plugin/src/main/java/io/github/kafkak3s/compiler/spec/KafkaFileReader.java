@@ -82,9 +82,9 @@ public final class KafkaFileReader {
       return Optional.empty();
     }
     if (!(root.get() instanceof YamlMap map)) {
-      return Types.wrong(root.get(), "a map that starts with apiVersion", findings);
+      return Types.reportWrongType(root.get(), "a map that starts with apiVersion", findings);
     }
-    if (!isOurs(map, findings)) {
+    if (!hasSupportedApiVersionAndKind(map, findings)) {
       return Optional.empty();
     }
     List<KafkaFile> files = new ArrayList<>();
@@ -104,7 +104,7 @@ public final class KafkaFileReader {
             WRONG_TYPE, named.place(), "no environment is declared", "remove \"environments\"");
       }
     } else {
-      Types.wrong(
+      Types.reportWrongType(
           environments.value(),
           "a map from a name to a merge patch",
           "write each environment below its name: dev: {spec: {…}}",
@@ -140,11 +140,13 @@ public final class KafkaFileReader {
     return false;
   }
 
-  private static boolean isOurs(YamlMap map, Findings findings) {
-    return is(map, "apiVersion", API_VERSION, findings) && is(map, "kind", KIND, findings);
+  private static boolean hasSupportedApiVersionAndKind(YamlMap map, Findings findings) {
+    return checkHeaderField(map, "apiVersion", API_VERSION, findings)
+        && checkHeaderField(map, "kind", KIND, findings);
   }
 
-  private static boolean is(YamlMap map, String name, String expected, Findings findings) {
+  private static boolean checkHeaderField(
+      YamlMap map, String name, String expected, Findings findings) {
     YamlNode node = map.get(name).orElse(null);
     if (node instanceof YamlScalar scalar && !scalar.isNull() && !scalar.text().equals(expected)) {
       findings.add(
@@ -183,7 +185,7 @@ public final class KafkaFileReader {
    * Removes the inherited {@code clusterId} from an environment with a different name or namespace,
    * because it is a different cluster.
    */
-  private static YamlMap withOwnId(YamlMap base, YamlMap patch, YamlMap merged) {
+  private static YamlMap dropInheritedClusterId(YamlMap base, YamlMap patch, YamlMap merged) {
     YamlMap.Entry spec = merged.byName().get("spec");
     return patch.at("spec", "clusterId") == null
             && spec != null
@@ -206,12 +208,14 @@ public final class KafkaFileReader {
       return named ? cluster(entry.name(), entry.keyPlace(), base, findings) : Optional.empty();
     }
     if (!(entry.value() instanceof YamlMap patch)) {
-      return Types.wrong(entry.value(), "a merge patch, a map", findings);
+      return Types.reportWrongType(entry.value(), "a merge patch, a map", findings);
     }
     int before = findings.errorCount();
     UnknownFields.report(Document.SHAPE, patch, findings);
-    YamlMap merged = withOwnId(base, patch, MergePatch.apply(base, patch));
-    if (findings.errorCount() > before || !isOurs(merged, findings) || !named) {
+    YamlMap merged = dropInheritedClusterId(base, patch, MergePatch.apply(base, patch));
+    if (findings.errorCount() > before
+        || !hasSupportedApiVersionAndKind(merged, findings)
+        || !named) {
       return Optional.empty();
     }
     return cluster(entry.name(), entry.keyPlace(), merged, findings);

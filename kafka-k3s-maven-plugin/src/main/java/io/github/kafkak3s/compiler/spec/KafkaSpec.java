@@ -91,7 +91,7 @@ public final class KafkaSpec extends Fields<KafkaSpec> {
               + " or controllers if none is declared for them.");
   public static final Field<KafkaSpec, TlsSpec> TLS = SHAPE.optional(
       "tls",
-      Types.whenUsed(() -> TlsSpec.SHAPE),
+      Types.lazy(() -> TlsSpec.SHAPE),
       "plaintext",
       "The certificate of the brokers and controllers. Setting it enables TLS on all"
           + " listeners and mutual TLS between Kafka nodes. Decide on TLS before the first"
@@ -107,21 +107,21 @@ public final class KafkaSpec extends Fields<KafkaSpec> {
           + " permissions declared under `users`.");
   public static final Field<KafkaSpec, OAuthSpec> OAUTH = SHAPE.optional(
       "oauth",
-      Types.whenUsed(() -> OAuthSpec.SHAPE),
+      Types.lazy(() -> OAuthSpec.SHAPE),
       "none",
       "The OpenID Connect provider for token authentication. With `authentication: oauth`,"
           + " clients must use tokens; with `scram-sha-512`, they can use tokens or passwords."
           + " Brokers do not start while the provider is unreachable.");
   public static final Field<KafkaSpec, Map<String, Located<TopicSpec>>> TOPICS = SHAPE.optional(
       "topics",
-      Types.whenUsed(() -> Types.mapOf(TopicSpec.NAME, TopicSpec.SHAPE)),
+      Types.lazy(() -> Types.mapOf(TopicSpec.NAME, TopicSpec.SHAPE)),
       Map.of(),
       "none",
       "The topics to create and update in the running cluster, by name. Undeclared topics"
           + " are left unchanged.");
   public static final Field<KafkaSpec, Map<String, Located<UserSpec>>> USERS = SHAPE.optional(
       "users",
-      Types.whenUsed(() -> Types.mapOf(UserSpec.NAME, UserSpec.SHAPE)),
+      Types.lazy(() -> Types.mapOf(UserSpec.NAME, UserSpec.SHAPE)),
       Map.of(),
       "none",
       "The users to create and update in the running cluster, with their ACLs and quotas,"
@@ -139,7 +139,7 @@ public final class KafkaSpec extends Fields<KafkaSpec> {
           + " controller listeners only accept the cluster's own pods.");
   public static final Field<KafkaSpec, MetricsSpec> METRICS = SHAPE.optional(
       "metrics",
-      Types.whenUsed(() -> MetricsSpec.SHAPE),
+      Types.lazy(() -> MetricsSpec.SHAPE),
       "none",
       "Prometheus metrics. `metrics: {}` deploys an exporter with default settings.");
   public static final Field<KafkaSpec, BudgetSpec> BUDGET = SHAPE.optional(
@@ -162,12 +162,12 @@ public final class KafkaSpec extends Fields<KafkaSpec> {
           + " [protection.md](protection.md).");
   public static final Field<KafkaSpec, TargetSpec> TARGET = SHAPE.optional(
       "target",
-      Types.whenUsed(() -> TargetSpec.SHAPE),
+      Types.lazy(() -> TargetSpec.SHAPE),
       "unknown",
       "Describes the K3s cluster that Kafka is deployed to. Used by lint and by `expose`.");
   public static final Field<KafkaSpec, GuaranteesSpec> GUARANTEES = SHAPE.optional(
       "guarantees",
-      Types.whenUsed(() -> GuaranteesSpec.SHAPE),
+      Types.lazy(() -> GuaranteesSpec.SHAPE),
       "none",
       "The Kubernetes node or zone failures that the cluster must tolerate. Lint verifies"
           + " this for every possible placement of replicas and pods (KK3508).");
@@ -178,7 +178,7 @@ public final class KafkaSpec extends Fields<KafkaSpec> {
       "Rule severity overrides, and the severity that fails the build. Only used by lint.");
   public static final Field<KafkaSpec, List<Located<PatchSpec>>> PATCHES = SHAPE.optional(
       "patches",
-      Types.listOf(Types.whenUsed(() -> PatchSpec.SHAPE)),
+      Types.listOf(Types.lazy(() -> PatchSpec.SHAPE)),
       List.of(),
       "none",
       "JSON patches for generated objects. Use them for settings that kafka.yaml has no"

@@ -5,7 +5,7 @@ public final class ListenerSpec extends Fields<ListenerSpec> {
   static final RecordType<ListenerSpec> SHAPE = new RecordType<>("a listener", ListenerSpec::new);
 
   public static final Field<ListenerSpec, Integer> PORT = SHAPE.required(
-      "port", Types.whole(1, 65535), "The TCP port. It must be unique among all listeners.");
+      "port", Types.integer(1, 65535), "The TCP port. It must be unique among all listeners.");
   public static final Field<ListenerSpec, Purpose> FOR = SHAPE.required(
       "for",
       Types.choice(Purpose.values()),

@@ -48,8 +48,8 @@ public record ListenerTls(boolean isEncrypted, Optional<Located<String>> secret)
     }
 
     @Override
-    public String words() {
-      return WHETHER.words() + ", or a map with secret";
+    public String description() {
+      return WHETHER.description() + ", or a map with secret";
     }
 
     @Override

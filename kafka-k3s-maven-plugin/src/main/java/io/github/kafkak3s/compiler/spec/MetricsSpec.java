@@ -26,7 +26,7 @@ public final class MetricsSpec extends Fields<MetricsSpec> {
           + " JMX exporter agent.");
   public static final Field<MetricsSpec, Integer> JMX_PORT = SHAPE.optional(
       "jmxPort",
-      Types.whole(1, 65535),
+      Types.integer(1, 65535),
       "no port",
       "The port of a JMX exporter agent loaded through `jvmOptions`, usually 9404. The port"
           + " is exposed and scraped.");

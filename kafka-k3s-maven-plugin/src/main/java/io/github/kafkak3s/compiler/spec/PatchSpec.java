@@ -59,7 +59,7 @@ public final class PatchSpec extends Fields<PatchSpec> {
     @Override
     public Optional<PatchOperation> read(YamlNode node, Findings findings) {
       if (!(node instanceof YamlMap map)) {
-        return Types.wrong(node, words(), findings);
+        return Types.reportWrongType(node, description(), findings);
       }
       int before = findings.errorCount();
       for (YamlMap.Entry entry : map.entries()) {
@@ -117,7 +117,7 @@ public final class PatchSpec extends Fields<PatchSpec> {
       if (value == null) {
         missing(map, name, findings);
       } else {
-        Types.wrong(value, "text", findings);
+        Types.reportWrongType(value, "text", findings);
       }
       return null;
     }
@@ -149,7 +149,7 @@ public final class PatchSpec extends Fields<PatchSpec> {
     }
 
     @Override
-    public String words() {
+    public String description() {
       return "a map with op, path and value";
     }
   }

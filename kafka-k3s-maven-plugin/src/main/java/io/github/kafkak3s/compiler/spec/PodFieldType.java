@@ -59,7 +59,7 @@ record PodFieldType(String name, Optional<ValueType<?>> strict) implements Value
     }
     return !isMap && !isList && node instanceof YamlScalar scalar && !scalar.isNull()
         ? scalar(scalar, shape, findings)
-        : Types.wrong(node, words(shape), findings).orElse(null);
+        : Types.reportWrongType(node, words(shape), findings).orElse(null);
   }
 
   private static Map<String, Object> fields(YamlMap map, ApiFields.Type type, Findings findings) {
@@ -97,7 +97,7 @@ record PodFieldType(String name, Optional<ValueType<?>> strict) implements Value
       default -> scalar.text();
     };
     if (value == null) {
-      Types.isNot(scalar, words(shape), "", WRONG_TYPE, findings);
+      Types.reportInvalid(scalar, words(shape), "", WRONG_TYPE, findings);
     }
     return value;
   }
@@ -138,15 +138,15 @@ record PodFieldType(String name, Optional<ValueType<?>> strict) implements Value
   }
 
   @Override
-  public String words() {
+  public String description() {
     return strict
-        .map(ValueType::words)
+        .map(ValueType::description)
         .orElseGet(() -> words(pod().field(name).shape()) + ", as in pods");
   }
 
   @Override
   public String reference(Map<String, String> types) {
-    return strict.map(type -> type.reference(types)).orElseGet(this::words);
+    return strict.map(type -> type.reference(types)).orElseGet(this::description);
   }
 
   @Override

@@ -16,10 +16,10 @@ public final class PoolSpec extends Fields<PoolSpec> {
       "[controller, broker]",
       "The KRaft roles of the pool's Kafka nodes.");
   public static final Field<PoolSpec, Integer> REPLICAS =
-      SHAPE.required("replicas", Types.whole(1, 1000), "The number of pods.");
+      SHAPE.required("replicas", Types.integer(1, 1000), "The number of pods.");
   public static final Field<PoolSpec, Integer> FIRST_NODE_ID = SHAPE.optional(
       "firstNodeId",
-      Types.whole(0, 1_000_000_000),
+      Types.integer(0, 1_000_000_000),
       "0 with one pool; required with several",
       "The Kafka node id of the first pod. The other pods count up from it. Node ids must"
           + " never change.");
@@ -33,7 +33,7 @@ public final class PoolSpec extends Fields<PoolSpec> {
       SHAPE.required("storage", StorageSpec.SHAPE, "The volumes of each pod.");
   public static final Field<PoolSpec, Integer> RUN_AS_USER = SHAPE.optional(
       "runAsUser",
-      Types.whole(1, Integer.MAX_VALUE),
+      Types.integer(1, Integer.MAX_VALUE),
       "1000, as in the image",
       "The user and group id of the containers. If you reuse existing volumes, it must"
           + " match the owner of their files.");
@@ -68,7 +68,7 @@ public final class PoolSpec extends Fields<PoolSpec> {
           + " `none` disables it.");
   public static final Field<PoolSpec, Integer> GRACE = SHAPE.optional(
       "terminationGracePeriodSeconds",
-      Types.whole(1, 3600),
+      Types.integer(1, 3600),
       120,
       "120",
       "The seconds allowed for a controlled shutdown before the kubelet kills the" + " container.");

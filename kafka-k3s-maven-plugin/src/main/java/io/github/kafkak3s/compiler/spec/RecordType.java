@@ -71,7 +71,7 @@ final class RecordType<M extends Fields<M>> implements ValueType<M> {
   @Override
   public Optional<M> read(YamlNode node, Findings findings) {
     if (!(node instanceof YamlMap map)) {
-      return Types.wrong(node, "a map of fields", helpForNoMap(node), findings);
+      return Types.reportWrongType(node, "a map of fields", helpForNoMap(node), findings);
     }
     int before = findings.errorCount();
     // Use identity: bootstrapping a record's hashCode takes longer than parsing the whole file.
@@ -90,7 +90,7 @@ final class RecordType<M extends Fields<M>> implements ValueType<M> {
             MISSING_FIELD,
             value == null ? map.place() : value.place(),
             "the field \"%s\" is missing in %s".formatted(field.name(), where(map)),
-            "add \"%s\": %s".formatted(field.name(), field.type().words()));
+            "add \"%s\": %s".formatted(field.name(), field.type().description()));
       }
     }
     if (findings.errorCount() > before) {
@@ -156,7 +156,7 @@ final class RecordType<M extends Fields<M>> implements ValueType<M> {
   }
 
   @Override
-  public String words() {
+  public String description() {
     return "a map: " + title;
   }
 

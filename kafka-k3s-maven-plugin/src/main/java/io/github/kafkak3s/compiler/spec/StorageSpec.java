@@ -25,7 +25,7 @@ public final class StorageSpec extends Fields<StorageSpec> {
           + " Kubernetes node and pins the pod to that node.");
   public static final Field<StorageSpec, Integer> VOLUMES = SHAPE.optional(
       "volumes",
-      Types.whole(1, 20),
+      Types.integer(1, 20),
       1,
       "1",
       "The number of volumes per pod. More than one means JBOD. It cannot change later.");

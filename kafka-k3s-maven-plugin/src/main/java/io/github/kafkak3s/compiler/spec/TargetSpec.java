@@ -79,9 +79,9 @@ public final class TargetSpec extends Fields<TargetSpec> {
     private static final RecordType<Counted> SHAPE =
         new RecordType<>("K3s node counts", Counted::new);
     private static final Field<Counted, Integer> SERVERS =
-        SHAPE.optional("servers", Types.whole(0, 1000), 0, "0", "The number of K3s servers.");
+        SHAPE.optional("servers", Types.integer(0, 1000), 0, "0", "The number of K3s servers.");
     private static final Field<Counted, Integer> AGENTS =
-        SHAPE.optional("agents", Types.whole(0, 1000), 0, "0", "The number of K3s agents.");
+        SHAPE.optional("agents", Types.integer(0, 1000), 0, "0", "The number of K3s agents.");
 
     private Counted(Values values) {
       super(values);
@@ -100,7 +100,7 @@ public final class TargetSpec extends Fields<TargetSpec> {
       if (node instanceof YamlList) {
         return listed.read(node, findings).map(list -> new Nodes(0, 0, list));
       }
-      return Types.wrong(node, words(), "", findings);
+      return Types.reportWrongType(node, description(), "", findings);
     }
 
     @Override
@@ -109,7 +109,7 @@ public final class TargetSpec extends Fields<TargetSpec> {
     }
 
     @Override
-    public String words() {
+    public String description() {
       return "a map with servers and agents, or a list of nodes";
     }
 

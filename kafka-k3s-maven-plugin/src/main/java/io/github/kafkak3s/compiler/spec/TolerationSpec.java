@@ -26,7 +26,7 @@ public final class TolerationSpec extends Fields<TolerationSpec> {
       "The taint effect to tolerate: NoSchedule, PreferNoSchedule or NoExecute.");
   public static final Field<TolerationSpec, Integer> SECONDS = SHAPE.optional(
       "tolerationSeconds",
-      Types.whole(0, Integer.MAX_VALUE),
+      Types.integer(0, Integer.MAX_VALUE),
       "forever",
       "How long a NoExecute taint is tolerated.");
 

@@ -18,13 +18,13 @@ public final class TopicSpec extends Fields<TopicSpec> {
 
   public static final Field<TopicSpec, Integer> PARTITIONS = SHAPE.optional(
       "partitions",
-      Types.whole(1, 10_000),
+      Types.integer(1, 10_000),
       "`num.partitions` when the topic is created",
       "The number of partitions. Increasing it adds partitions to an existing topic."
           + " Decreasing it is an error, because Kafka cannot remove partitions.");
   public static final Field<TopicSpec, Integer> REPLICATION_FACTOR = SHAPE.optional(
       "replicationFactor",
-      Types.whole(1, 1000),
+      Types.integer(1, 1000),
       "`default.replication.factor` when the topic is created",
       "The replication factor. Increasing it adds replicas to an existing topic. To"
           + " decrease it, remove the replicas with kafka-reassign-partitions.");
@@ -74,7 +74,8 @@ public final class TopicSpec extends Fields<TopicSpec> {
         return Optional.empty();
       }
       if (!name.matches(SYNTAX) || name.equals(".") || name.equals("..")) {
-        return Types.isNot(scalar, words(), help(name), TopicRules.INVALID_NAME, findings);
+        return Types.reportInvalid(
+            scalar, description(), help(name), TopicRules.INVALID_NAME, findings);
       }
       return Optional.of(name);
     }
@@ -97,7 +98,7 @@ public final class TopicSpec extends Fields<TopicSpec> {
     }
 
     @Override
-    public String words() {
+    public String description() {
       return NAME + " (" + DEFINITION + ")";
     }
 

@@ -51,7 +51,7 @@ final class Types {
   }
 
   /** Reports a scalar that the field does not accept, and returns empty. */
-  static <T> Optional<T> isNot(
+  static <T> Optional<T> reportInvalid(
       YamlScalar scalar, String words, String help, Rule rule, Findings findings) {
     boolean isPlaceholder =
         scalar.text().matches("(?s).*\\$(?:\\{[^}]*\\}|[A-Za-z_]\\w*).*|@[A-Za-z][A-Za-z0-9._-]*@");
@@ -74,7 +74,7 @@ final class Types {
     private static final String ANYTHING = "(?s).*";
 
     @Override
-    public String words() {
+    public String description() {
       return definition.isEmpty() ? name : name + " (" + definition + ")";
     }
 
@@ -90,7 +90,7 @@ final class Types {
         String length = text.length() > maxLength
             ? " (it has %s characters, %s are allowed)".formatted(text.length(), maxLength)
             : "";
-        return isNot(scalar, words() + length, "", rule, findings);
+        return reportInvalid(scalar, description() + length, "", rule, findings);
       }
       return Optional.of(text);
     }
@@ -107,23 +107,24 @@ final class Types {
   }
 
   /** An unquoted decimal integer within a range. */
-  static ValueType<Integer> whole(int min, int max) {
-    return new Whole(min, max);
+  static ValueType<Integer> integer(int min, int max) {
+    return new IntegerType(min, max);
   }
 
-  private record Whole(int min, int max) implements ValueType.Scalar<Integer> {
+  private record IntegerType(int min, int max) implements ValueType.Scalar<Integer> {
     private static final Pattern DIGITS = Pattern.compile("[-+]?[0-9]{1,18}");
 
     @Override
     public Optional<Integer> parse(YamlScalar scalar, Findings findings) {
       boolean digits = DIGITS.matcher(scalar.text()).matches();
       if (!scalar.isPlain() || !digits) {
-        return isNot(
-            scalar, words(), digits ? "write it without quotes" : "", WRONG_TYPE, findings);
+        return reportInvalid(
+            scalar, description(), digits ? "write it without quotes" : "", WRONG_TYPE, findings);
       }
       long value = Long.parseLong(scalar.text());
       if (value < min || value > max) {
-        findings.add(WRONG_TYPE, scalar.place(), "%s is not %s".formatted(value, words()), "");
+        findings.add(
+            WRONG_TYPE, scalar.place(), "%s is not %s".formatted(value, description()), "");
         return Optional.empty();
       }
       return Optional.of((int) value);
@@ -139,7 +140,7 @@ final class Types {
     }
 
     @Override
-    public String words() {
+    public String description() {
       return max == Integer.MAX_VALUE
           ? "an integer of at least " + min
           : "an integer from %s to %s".formatted(min, max);
@@ -188,9 +189,9 @@ final class Types {
     public Optional<T> parse(YamlScalar scalar, Findings findings) {
       T meaning = meanings.get(scalar.text());
       if (meaning == null || plainOnly && !scalar.isPlain()) {
-        return isNot(
+        return reportInvalid(
             scalar,
-            words(),
+            description(),
             meaning == null ? NearestName.hint(scalar.text(), choices) : "write it without quotes",
             WRONG_TYPE,
             findings);
@@ -204,7 +205,7 @@ final class Types {
     }
 
     @Override
-    public String words() {
+    public String description() {
       return switch (choices.size()) {
         case 1 -> "the word " + choices.get(0);
         case 2 -> choices.get(0) + " or " + choices.get(1);
@@ -223,10 +224,10 @@ final class Types {
     public Optional<List<Located<T>>> read(YamlNode node, Findings findings) {
       if (node instanceof YamlScalar scalar && !scalar.isNull()) {
         String help = "write it in brackets: [%s]".formatted(Texts.shown(scalar.text()));
-        return wrong(node, words(), help, findings);
+        return reportWrongType(node, description(), help, findings);
       }
       if (!(node instanceof YamlList list)) {
-        return wrong(node, words(), findings);
+        return reportWrongType(node, description(), findings);
       }
       List<Located<T>> values = new ArrayList<>();
       for (YamlNode value : list.items()) {
@@ -245,8 +246,8 @@ final class Types {
     }
 
     @Override
-    public String words() {
-      return "a list, each " + item.words();
+    public String description() {
+      return "a list, each " + item.description();
     }
 
     @Override
@@ -270,12 +271,13 @@ final class Types {
     @Override
     public Optional<Map<String, Located<T>>> read(YamlNode node, Findings findings) {
       if (node instanceof YamlList) {
-        return wrong(node, words(), "write each item under its name, without '-'", findings);
+        return reportWrongType(
+            node, description(), "write each item under its name, without '-'", findings);
       }
       if (!(node instanceof YamlMap map)) {
-        return wrong(node, words(), findings);
+        return reportWrongType(node, description(), findings);
       }
-      if (isNotIndented(map, findings)) {
+      if (reportsMissingIndentation(map, findings)) {
         return Optional.empty();
       }
       Map<String, Located<T>> values = new LinkedHashMap<>();
@@ -307,7 +309,7 @@ final class Types {
      * Reports a field that appears at the level of the entry names, and returns whether there was
      * one.
      */
-    private boolean isNotIndented(YamlMap map, Findings findings) {
+    private boolean reportsMissingIndentation(YamlMap map, Findings findings) {
       YamlMap.Entry named = null;
       for (YamlMap.Entry entry : map.entries()) {
         if (!isField(entry.name()) || isItem(entry.value())) {
@@ -350,8 +352,8 @@ final class Types {
     }
 
     @Override
-    public String words() {
-      return "a map from %s to %s".formatted(key.words(), value.words());
+    public String description() {
+      return "a map from %s to %s".formatted(key.description(), value.description());
     }
 
     @Override
@@ -366,11 +368,11 @@ final class Types {
   }
 
   /** A lazily created type. A typical file uses few types, so this saves startup time. */
-  static <T> ValueType<T> whenUsed(Supplier<ValueType<T>> type) {
-    return new WhenUsed<>(type);
+  static <T> ValueType<T> lazy(Supplier<ValueType<T>> type) {
+    return new Lazy<>(type);
   }
 
-  private record WhenUsed<T>(Supplier<ValueType<T>> type) implements ValueType<T> {
+  private record Lazy<T>(Supplier<ValueType<T>> type) implements ValueType<T> {
     @Override
     public Optional<T> read(YamlNode node, Findings findings) {
       return type.get().read(node, findings);
@@ -387,8 +389,8 @@ final class Types {
     }
 
     @Override
-    public String words() {
-      return type.get().words();
+    public String description() {
+      return type.get().description();
     }
 
     @Override
@@ -403,15 +405,16 @@ final class Types {
   }
 
   /** Reports a node of the wrong YAML type, and returns empty. */
-  static <T> Optional<T> wrong(YamlNode node, String words, Findings findings) {
+  static <T> Optional<T> reportWrongType(YamlNode node, String words, Findings findings) {
     String help = node instanceof YamlScalar scalar
         ? NearEntry.of(scalar.text()).map(entry -> "write " + entry).orElse("")
         : "";
-    return wrong(node, words, help, findings);
+    return reportWrongType(node, words, help, findings);
   }
 
   /** Reports a node of the wrong YAML type with the given help text, and returns empty. */
-  static <T> Optional<T> wrong(YamlNode node, String words, String help, Findings findings) {
+  static <T> Optional<T> reportWrongType(
+      YamlNode node, String words, String help, Findings findings) {
     findings.add(
         WRONG_TYPE, node.place(), "this must be %s, not %s".formatted(words, node.kind()), help);
     return Optional.empty();

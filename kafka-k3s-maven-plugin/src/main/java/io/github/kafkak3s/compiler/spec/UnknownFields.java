@@ -36,7 +36,7 @@ record UnknownFields(RecordType<?> shape, YamlMap map, List<String> names) {
       "extraConfig", "config",
       "profiles", KafkaFileReader.ENVIRONMENTS);
 
-  private static final List<String> OF_THE_FILE =
+  private static final List<String> TOP_LEVEL_FIELDS =
       List.of("apiVersion", "kind", "metadata", "spec", KafkaFileReader.ENVIRONMENTS);
 
   /**
@@ -47,7 +47,7 @@ record UnknownFields(RecordType<?> shape, YamlMap map, List<String> names) {
     List<String> names = shape.names();
     for (YamlMap.Entry entry : map.entries()) {
       if (!names.contains(entry.name())) {
-        return new UnknownFields(shape, map, map.pointer().isEmpty() ? OF_THE_FILE : names)
+        return new UnknownFields(shape, map, map.pointer().isEmpty() ? TOP_LEVEL_FIELDS : names)
             .report(findings);
       }
     }
@@ -70,7 +70,7 @@ record UnknownFields(RecordType<?> shape, YamlMap map, List<String> names) {
       if (names.contains(name)) {
         continue;
       }
-      Optional<String> help = elsewhere(entry);
+      Optional<String> help = misplacedFieldHint(entry);
       if (help.isEmpty()) {
         Optional<String> field = otherName(name).or(() -> NearestName.of(name, names));
         field.ifPresent(meant::add);
@@ -109,7 +109,7 @@ record UnknownFields(RecordType<?> shape, YamlMap map, List<String> names) {
   }
 
   /** Returns a hint for a valid field that is in the wrong section. */
-  private Optional<String> elsewhere(YamlMap.Entry entry) {
+  private Optional<String> misplacedFieldHint(YamlMap.Entry entry) {
     String name = entry.name();
     if (entry.value() instanceof YamlMap item && !item.entries().isEmpty()) {
       Optional<String> field = fieldOfItems(item);
@@ -121,7 +121,7 @@ record UnknownFields(RecordType<?> shape, YamlMap map, List<String> names) {
     }
     return otherName(name).isPresent()
         ? Optional.empty()
-        : below(name).or(() -> ofLevelsAbove(name)).or(() -> ofPods(name));
+        : nestedSectionHint(name).or(() -> parentSectionHint(name)).or(() -> podFieldHint(name));
   }
 
   /** Returns the field, such as {@code topics}, whose entries accept all keys of the given map. */
@@ -139,7 +139,7 @@ record UnknownFields(RecordType<?> shape, YamlMap map, List<String> names) {
   /**
    * Returns a hint naming the nearest nested section that has the field. Lists are not searched.
    */
-  private Optional<String> below(String name) {
+  private Optional<String> nestedSectionHint(String name) {
     Map<String, RecordType<?>> level = new LinkedHashMap<>(Map.of("", shape));
     while (!level.isEmpty()) {
       Map<String, RecordType<?>> next = new LinkedHashMap<>();
@@ -162,7 +162,7 @@ record UnknownFields(RecordType<?> shape, YamlMap map, List<String> names) {
   }
 
   /** Returns a hint if the field belongs to {@code spec} or to the top level. */
-  private Optional<String> ofLevelsAbove(String name) {
+  private Optional<String> parentSectionHint(String name) {
     List<String> path = JsonPointer.tokens(map.pointer());
     if (path.isEmpty() || !path.get(0).equals("spec") || path.size() > 3) {
       return Optional.empty();
@@ -170,7 +170,7 @@ record UnknownFields(RecordType<?> shape, YamlMap map, List<String> names) {
     if (path.size() > 1 && KafkaSpec.SHAPE.names().contains(name)) {
       return has("spec", name);
     }
-    return OF_THE_FILE.contains(name)
+    return TOP_LEVEL_FIELDS.contains(name)
         ? has("kafka.yaml", name).map(hint -> hint + ", without indentation")
         : Optional.empty();
   }
@@ -182,7 +182,7 @@ record UnknownFields(RecordType<?> shape, YamlMap map, List<String> names) {
   /**
    * Suggests {@code spec.patches} for a pod or container field that kafka.yaml does not support.
    */
-  private Optional<String> ofPods(String name) {
+  private Optional<String> podFieldHint(String name) {
     if (name.startsWith("imagePull")) {
       return has("spec.image", name.replace("imagePull", "pull"));
     }

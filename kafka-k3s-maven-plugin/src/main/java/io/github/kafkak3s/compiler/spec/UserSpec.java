@@ -73,7 +73,7 @@ public final class UserSpec extends Fields<UserSpec> {
               "a quota: producer_byte_rate, consumer_byte_rate, request_percentage or"
                   + " controller_mutation_rate",
               "producer_byte_rate|consumer_byte_rate|request_percentage|controller_mutation_rate"),
-          Types.whole(1, Integer.MAX_VALUE)),
+          Types.integer(1, Integer.MAX_VALUE)),
       Map.of(),
       "none",
       "Kafka client quotas, such as `{producer_byte_rate: 10485760}`.");
@@ -145,7 +145,7 @@ public final class UserSpec extends Fields<UserSpec> {
      * Returns whether this resource type supports the operation, per
      * {@code AclEntry.supportedOperations} in Kafka 4.3.
      */
-    public boolean takes(Operation operation) {
+    public boolean supports(Operation operation) {
       return operation == Operation.ALL || operations.contains(operation);
     }
   }

@@ -35,7 +35,7 @@ interface ValueType<T> {
   }
 
   /** Describes the type for messages, such as {@code an integer from 1 to 9}. */
-  String words();
+  String description();
 
   /**
    * Describes the type for the reference page, where named types link to a shared table.
@@ -43,7 +43,7 @@ interface ValueType<T> {
    * @param types receives the definitions of named types
    */
   default String reference(Map<String, String> types) {
-    return words();
+    return description();
   }
 
   /** Returns the sections nested in this type by relative path, for the reference page. */
@@ -66,7 +66,7 @@ interface ValueType<T> {
     default Optional<T> read(YamlNode node, Findings findings) {
       return node instanceof YamlScalar scalar && !scalar.isNull()
           ? parse(scalar, findings)
-          : Types.wrong(node, words(), findings);
+          : Types.reportWrongType(node, description(), findings);
     }
   }
 }

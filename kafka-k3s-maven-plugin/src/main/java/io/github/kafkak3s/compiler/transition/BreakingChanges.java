@@ -18,7 +18,7 @@ final class BreakingChanges {
   private final Set<String> accepted;
   private final Findings findings;
   private final Set<String> inManifests = new TreeSet<>();
-  private final Set<String> news = new TreeSet<>();
+  private final Set<String> newlyAccepted = new TreeSet<>();
   private final List<ManualStep> steps = new ArrayList<>();
 
   /**
@@ -45,8 +45,8 @@ final class BreakingChanges {
   /**
    * Returns the rule ids that the user accepted in this run and that the manifests do not list yet.
    */
-  Set<String> news() {
-    return news;
+  Set<String> newlyAccepted() {
+    return newlyAccepted;
   }
 
   /** Reports a change at the committed manifest, and returns whether the change is rejected. */
@@ -64,7 +64,7 @@ final class BreakingChanges {
     boolean isAccepted = accepted.contains(rule.id()) || inManifests.contains(rule.id());
     boolean isRejected = isError && !isAccepted;
     if (isError && isAccepted && !inManifests.contains(rule.id())) {
-      news.add(rule.id());
+      newlyAccepted.add(rule.id());
     }
     if (!isAccepted) {
       String accept = "; %s: -Dkafka-k3s.accept=%s".formatted(when, rule.id());

@@ -40,7 +40,7 @@ record BrokerTransitions(ClusterFacts before, ClusterFacts after, BreakingChange
    */
   private void compareBrokers() {
     Map<String, KafkaNode> brokers = before.nodes(Role.BROKER);
-    List<String> gone = gone();
+    List<String> gone = removedBrokers();
     if (gone.isEmpty()) {
       return;
     }
@@ -69,7 +69,7 @@ record BrokerTransitions(ClusterFacts before, ClusterFacts after, BreakingChange
   }
 
   /** Returns the pods of removed brokers; empty if the new bundle has no brokers at all. */
-  private List<String> gone() {
+  private List<String> removedBrokers() {
     Set<String> left = after.nodes(Role.BROKER).keySet();
     return before.nodes(Role.BROKER).keySet().stream()
         .filter(pod -> !left.isEmpty() && !left.contains(pod))
@@ -78,12 +78,12 @@ record BrokerTransitions(ClusterFacts before, ClusterFacts after, BreakingChange
 
   /** Adds the final step of unregistering removed brokers. */
   void addLastStep() {
-    if (!gone().isEmpty()) {
+    if (!removedBrokers().isEmpty()) {
       breaking.addStep(
           BROKER_REMOVED,
           "once the pods are gone, unregister their brokers, which otherwise block the next"
               + " upgrade of the metadata version",
-          unregister(gone()));
+          unregister(removedBrokers()));
     }
   }
 
@@ -208,8 +208,8 @@ record BrokerTransitions(ClusterFacts before, ClusterFacts after, BreakingChange
               .formatted(names(sets)));
     }
     Map<String, KafkaNode> voting = before.nodes(Role.CONTROLLER);
-    List<String> controllers = with(voting, sets);
-    List<String> brokers = with(before.nodes(Role.BROKER), sets);
+    List<String> controllers = setsContaining(voting, sets);
+    List<String> brokers = setsContaining(before.nodes(Role.BROKER), sets);
     int voters = voting.size();
     if (controllers.size() > 1 && controllers.size() > (voters - 1) / 2) {
       roll(
@@ -236,7 +236,7 @@ record BrokerTransitions(ClusterFacts before, ClusterFacts after, BreakingChange
   }
 
   /** Returns the StatefulSets whose first pod is in {@code pods}. */
-  private static List<String> with(Map<String, KafkaNode> pods, List<String> sets) {
+  private static List<String> setsContaining(Map<String, KafkaNode> pods, List<String> sets) {
     return sets.stream().filter(set -> pods.containsKey(set + "-0")).toList();
   }
 

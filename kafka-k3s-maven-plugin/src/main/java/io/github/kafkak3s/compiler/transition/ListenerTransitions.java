@@ -47,8 +47,8 @@ record ListenerTransitions(ClusterFacts before, ClusterFacts after, BreakingChan
    * returns whether it did.
    */
   private boolean isReported(Role role, NodeListeners was, NodeListeners now) {
-    String old = was.to(role);
-    String next = now.to(role);
+    String old = was.listenerFor(role);
+    String next = now.listenerFor(role);
     boolean isKnown = was.open().containsKey(old) && now.open().containsKey(next);
     if (!isKnown || now.hasSame(old, was) && was.hasSame(next, now)) {
       return false;

@@ -38,13 +38,13 @@ record NodeListeners(
    * @param external the external bootstrap address, such as {@code k3s.lan:31090}; empty for an
    *     internal listener
    */
-  record Opened(int port, SecurityProtocol protocol, boolean isCertificateAsked, String external) {
+  record Opened(int port, SecurityProtocol protocol, boolean requiresCertificate, String external) {
     @Override
     public String toString() {
       return "%s%s on port %s%s"
           .formatted(
               protocol,
-              isCertificateAsked ? " with client certificates" : "",
+              requiresCertificate ? " with client certificates" : "",
               port,
               external.isEmpty() ? "" : ", external address " + external);
     }
@@ -109,7 +109,7 @@ record NodeListeners(
   }
 
   /** Returns the name of the listener used to reach Kafka nodes with the given role. */
-  String to(Role role) {
+  String listenerFor(Role role) {
     return role == Role.BROKER ? interBroker : controller;
   }
 

@@ -67,7 +67,7 @@ record QuorumTransitions(ClusterFacts before, ClusterFacts after, BreakingChange
     gone.removeAll(now);
     boolean isRejected = breaking.add(
         QUORUM_CHANGE,
-        changed.get().fact().keyPlace(),
+        changed.get().option().keyPlace(),
         ("the voters of a static quorum change (%s): during the rolling restart, voters with "
                 + "different lists elect different leaders, and new ones with empty disks "
                 + "can erase the cluster")

@@ -116,7 +116,7 @@ record StatefulSetTransitions(ClusterFacts before, ClusterFacts after, BreakingC
     return first == null
         ? List.of()
         : first.logDirectories().stream()
-            .map(each -> new Fact(each.path(), each.fact().keyPlace()))
+            .map(each -> new Fact(each.path(), each.option().keyPlace()))
             .toList();
   }
 

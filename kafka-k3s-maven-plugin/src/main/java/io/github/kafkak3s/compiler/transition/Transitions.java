@@ -90,8 +90,8 @@ public final class Transitions {
       if (!transitions.removed.command().isEmpty()) {
         deletions.put(directory, transitions.removed.command());
       }
-      if (!transitions.breaking.news().isEmpty()) {
-        news.put(directory, String.join(" ", transitions.breaking.news()));
+      if (!transitions.breaking.newlyAccepted().isEmpty()) {
+        news.put(directory, String.join(" ", transitions.breaking.newlyAccepted()));
       }
     }
     return new BundleChanges(added, minIsr, steps, deletions, news);
@@ -103,7 +103,7 @@ public final class Transitions {
     Map<String, String> files = committed.files(bundle.directory(), findings);
     if (files.isEmpty()) {
       List<String> former = committed.former(present);
-      if (former.isEmpty() && !namesSecrets(bundle)) {
+      if (former.isEmpty() && !mentionsSecrets(bundle)) {
         return false;
       }
       ClusterFacts after = ClusterFacts.of(bundle.files(), name, catalogues, findings);
@@ -126,7 +126,7 @@ public final class Transitions {
   }
 
   /** A quick text check that avoids parsing new bundles without Secrets. */
-  private static boolean namesSecrets(Bundle bundle) {
+  private static boolean mentionsSecrets(Bundle bundle) {
     return bundle.files().values().stream().anyMatch(text -> text.contains("secret"));
   }
 
@@ -223,9 +223,9 @@ public final class Transitions {
     }
     compareClusterId(before, after);
     before.nodes().forEach((pod, node) -> {
-      Optional<Fact> was = node.idFact().map(ClusterFacts::fact);
+      Optional<Fact> was = node.idOption().map(ClusterFacts::fact);
       Optional<Fact> now = Optional.ofNullable(after.nodes().get(pod))
-          .flatMap(KafkaNode::idFact)
+          .flatMap(KafkaNode::idOption)
           .map(ClusterFacts::fact);
       if (was.isPresent()
           && now.isPresent()
@@ -255,7 +255,7 @@ public final class Transitions {
     new TopicTransitions(before, after, breaking).compare();
     addSecrets("before the push, ", before.secrets(), after);
     removed.compare(before, after, breaking);
-    compareGrowth(before, after);
+    compareScaleUp(before, after);
     compareJobs(before, after);
     brokers.addLastStep();
     return true;
@@ -292,7 +292,7 @@ public final class Transitions {
    * Adds a step to wait for a scale-up, because new pods are ready long before replicas are copied
    * to them.
    */
-  private void compareGrowth(ClusterFacts before, ClusterFacts after) {
+  private void compareScaleUp(ClusterFacts before, ClusterFacts after) {
     if (after.provisioned().containsKey("replicate *")
         && !before.nodes().keySet().containsAll(after.nodes().keySet())) {
       breaking.addStep(

@@ -74,7 +74,7 @@ public record EnvironmentAdvice(String file, List<String> environments) {
   }
 
   /** Returns whether a finding is in a line shared with unaffected environments. */
-  public static boolean isOfSome(Finding finding) {
+  public static boolean affectsOnlySomeEnvironments(Finding finding) {
     return finding.help().contains(SHARED);
   }
 

@@ -61,7 +61,7 @@ public final class NearestName {
       if (!words[i].equals(others[i])) {
         boolean isNear = Math.min(words[i].length(), others[i].length()) >= MIN_WORD
             && !DIGITS.matcher(words[i] + others[i]).find()
-            && isOneOff(words[i], others[i]);
+            && differsByOneEdit(words[i], others[i]);
         typos += isNear ? 1 : 2;
       }
     }
@@ -69,7 +69,7 @@ public final class NearestName {
   }
 
   /** Returns whether two strings differ by one wrong, missing, added or swapped letter. */
-  public static boolean isOneOff(String name, String other) {
+  public static boolean differsByOneEdit(String name, String other) {
     return Math.abs(name.length() - other.length()) <= 1 && distance(name, other) == 1;
   }
 

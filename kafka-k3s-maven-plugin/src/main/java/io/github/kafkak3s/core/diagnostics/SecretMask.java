@@ -24,7 +24,7 @@ public final class SecretMask {
    * @param isSecret whether the line is in a Secret, where every value is masked
    */
   public static String mask(String line, String lineBefore, boolean isSecret) {
-    if (line.contains("-----BEGIN") || isWordOfKey(line.strip())) {
+    if (line.contains("-----BEGIN") || looksLikeKeyMaterial(line.strip())) {
       return indent(line) + HIDDEN;
     }
     if (line.startsWith("apiVersion:") || line.startsWith("kind:")) {
@@ -66,7 +66,7 @@ public final class SecretMask {
     return from > 0 || line.strip().endsWith(":") ? line : indent(line) + HIDDEN;
   }
 
-  private static boolean isWordOfKey(String text) {
+  private static boolean looksLikeKeyMaterial(String text) {
     return text.length() >= MAX_WORD_LENGTH
         && text.chars()
             .allMatch(

@@ -25,7 +25,7 @@ record HostPort(String before, String host, String port) {
     }
     int end = colon > 0 && text.charAt(colon - 1) == ']' ? colon - 1 : colon;
     int start = end;
-    while (start > 0 && isOfHost(text.charAt(start - 1))) {
+    while (start > 0 && isHostCharacter(text.charAt(start - 1))) {
       start--;
     }
     int before = start > 0 && text.charAt(start - 1) == '[' ? start - 1 : start;
@@ -44,7 +44,7 @@ record HostPort(String before, String host, String port) {
     }
   }
 
-  private static boolean isOfHost(char c) {
+  private static boolean isHostCharacter(char c) {
     return c >= 'a' && c <= 'z'
         || c >= 'A' && c <= 'Z'
         || c >= '0' && c <= '9'

@@ -48,16 +48,16 @@ final class JaasParser {
 
   Optional<JaasText> file() {
     List<Section> sections = new ArrayList<>();
-    while (goesOn() && tokens.ttype != StreamTokenizer.TT_EOF) {
+    while (canContinue() && tokens.ttype != StreamTokenizer.TT_EOF) {
       String name = word("the name of a section");
       take('{', line, "an opening brace");
       List<Module> modules = new ArrayList<>();
-      while (goesOn() && tokens.ttype != '}') {
+      while (canContinue() && tokens.ttype != '}') {
         modules.add(module());
       }
       take('}', line, "a closing brace");
       take(';', lineBefore, "a semicolon after the closing brace");
-      if (goesOn()) {
+      if (canContinue()) {
         sections.add(new Section(name, modules));
       }
     }
@@ -66,7 +66,7 @@ final class JaasParser {
 
   Optional<JaasText> option() {
     List<Module> modules = new ArrayList<>();
-    while (goesOn() && tokens.ttype != StreamTokenizer.TT_EOF) {
+    while (canContinue() && tokens.ttype != StreamTokenizer.TT_EOF) {
       modules.add(module());
     }
     return result(List.of(new Section("", modules)));
@@ -83,7 +83,7 @@ final class JaasParser {
       stop(lineOfFlag, "required");
     }
     Map<String, String> options = new LinkedHashMap<>();
-    while (goesOn() && tokens.ttype != ';') {
+    while (canContinue() && tokens.ttype != ';') {
       int end = lineBefore;
       if (tokens.ttype == '}' || tokens.ttype == StreamTokenizer.TT_EOF) {
         stop(end, "a semicolon after the last option");
@@ -101,12 +101,12 @@ final class JaasParser {
     return new Module(type, options);
   }
 
-  private boolean goesOn() {
+  private boolean canContinue() {
     return fault.isEmpty() && !isUnknown;
   }
 
   private void stop(int where, String expected) {
-    if (goesOn()) {
+    if (canContinue()) {
       fault = Optional.of(new Fault(where, expected));
     }
   }
@@ -125,7 +125,7 @@ final class JaasParser {
     if (!isWord) {
       stop(line, expected);
     } else if (isPlain && word.indexOf('\0') >= 0) {
-      isUnknown = goesOn() || isUnknown;
+      isUnknown = canContinue() || isUnknown;
     }
     next();
     return word;

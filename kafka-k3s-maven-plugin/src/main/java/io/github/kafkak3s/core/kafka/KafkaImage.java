@@ -82,15 +82,15 @@ public final class KafkaImage {
    * Returns whether the entrypoint generates the whole properties file from all {@code KAFKA_}
    * environment variables.
    */
-  public boolean takesEveryVariable() {
+  public boolean mapsAllKafkaVariables() {
     return prefix.equals("KAFKA_");
   }
 
-  public boolean isOfApache() {
+  public boolean isApache() {
     return block.has("maker", "apache");
   }
 
-  public boolean isOfConfluent() {
+  public boolean isConfluent() {
     return block.has("maker", "confluent");
   }
 
@@ -201,13 +201,13 @@ public final class KafkaImage {
    * Returns whether the image itself may contain the file. Files in scratch directories are never
    * part of an image.
    */
-  public boolean mayHold(String path) {
+  public boolean mayContain(String path) {
     return !begins(path, List.of("/tmp/", "/run/"))
         && (!isKnown() || begins(path, block.words("holds")));
   }
 
   /** Returns whether the public image may have a jar at an absolute path. */
-  public boolean mayHoldJar(String path) {
+  public boolean mayContainJar(String path) {
     return begins(path, block.words("jars"));
   }
 
@@ -281,7 +281,7 @@ public final class KafkaImage {
   public Optional<String> kafkaLine(String tag) {
     Matcher matcher = LINE.matcher(tag);
     return Optional.ofNullable(matcher.matches() ? matcher.group(1) : null)
-        .map(line -> isOfConfluent() ? block.pairs("kafka-lines").get(line) : line);
+        .map(line -> isConfluent() ? block.pairs("kafka-lines").get(line) : line);
   }
 
   /**
@@ -290,7 +290,7 @@ public final class KafkaImage {
    */
   public Optional<KafkaRelease> release(String tag) {
     Matcher matcher = FULL.matcher(tag);
-    return isOfApache() && matcher.matches()
+    return isApache() && matcher.matches()
         ? KafkaReleases.find(matcher.group(1))
         : Optional.empty();
   }
@@ -299,7 +299,7 @@ public final class KafkaImage {
    * Returns a message such as {@code cp-kafka 8.0.2 is Kafka 4.0, not 4.3.1} if the tag does not
    * match the release.
    */
-  public Optional<String> misfit(String tag, KafkaRelease release) {
+  public Optional<String> versionMismatch(String tag, KafkaRelease release) {
     String name = block.name().substring(block.name().indexOf('/') + 1);
     return kafkaLine(tag)
         .filter(line -> !line.equals(release.line()))

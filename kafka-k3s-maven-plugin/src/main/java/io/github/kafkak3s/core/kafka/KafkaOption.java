@@ -64,7 +64,7 @@ public record KafkaOption(
   }
 
   /** Normalizes a valid value to the form that Kafka reports, for comparison. */
-  public String shown(String value) {
+  public String normalize(String value) {
     String text = value.strip();
     return switch (type) {
       case BOOLEAN -> text.toLowerCase(Locale.ROOT);

@@ -31,7 +31,7 @@ public record ListenerOption(String option) {
 
   Optional<KafkaOption> definition(OptionCatalogue catalogue) {
     Optional<KafkaOption> plain = catalogue.broker(option);
-    return plain.isEmpty() && isOfMechanism() ? catalogue.broker(withoutMechanism()) : plain;
+    return plain.isEmpty() && hasMechanismPrefix() ? catalogue.broker(withoutMechanism()) : plain;
   }
 
   /** Returns whether the release recognizes this property. */
@@ -46,18 +46,19 @@ public record ListenerOption(String option) {
     if (definition.isPresent()) {
       return OptionStatus.known(definition.get());
     }
-    boolean isKafkas = option.startsWith("ssl.") || option.startsWith("sasl.") || isOfMechanism();
+    boolean isKafkas =
+        option.startsWith("ssl.") || option.startsWith("sasl.") || hasMechanismPrefix();
     if (!isKafkas) {
       return OptionStatus.outside();
     }
-    String wanted = isOfMechanism() ? withoutMechanism() : option;
+    String wanted = hasMechanismPrefix() ? withoutMechanism() : option;
     return OptionStatus.of(
         Status.UNKNOWN,
         "Kafka " + catalogue.release().version() + " does not know " + wanted + " of a listener",
         NearestName.hint(wanted, catalogue.names(OptionKind.BROKER)));
   }
 
-  private boolean isOfMechanism() {
+  private boolean hasMechanismPrefix() {
     String rest = withoutMechanism();
     return rest.startsWith("sasl.") || rest.equals("connections.max.reauth.ms");
   }

@@ -158,7 +158,7 @@ public final class OptionCatalogue {
 
   private OptionStatus undefined(String name, Map<String, String> file) {
     PluginOptions foreign = new PluginOptions(this, file);
-    if (foreign.isReadByKafka(name) || foreign.isOfChart(name)) {
+    if (foreign.isReadByKafka(name) || foreign.isBitnamiLogsDir(name)) {
       return OptionStatus.outside();
     }
     Optional<ListenerOption> listenerOption = ListenerOption.parse(name);

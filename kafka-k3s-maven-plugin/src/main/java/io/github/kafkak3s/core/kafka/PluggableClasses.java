@@ -46,19 +46,19 @@ public final class PluggableClasses {
   }
 
   /** Returns whether a comma-separated list contains a third-party class. */
-  public static boolean hasForeign(String classes) {
+  public static boolean hasThirdPartyClass(String classes) {
     return Arrays.stream(classes.split(","))
-        .anyMatch(name -> !name.isBlank() && !isKafkas(name.trim()));
+        .anyMatch(name -> !name.isBlank() && !isKafkaClass(name.trim()));
   }
 
-  private static boolean isKafkas(String name) {
+  private static boolean isKafkaClass(String name) {
     return name.startsWith("org.apache.kafka.") || name.startsWith("kafka.");
   }
 
   private static boolean isMissing(String name, List<String> all) {
     // Skip JWT validators and retrievers, which vary between releases.
     boolean isOfTokens = name.startsWith(OAUTH) && name.contains("Jwt");
-    return isKafkas(name) && !isOfTokens && !all.contains(name)
+    return isKafkaClass(name) && !isOfTokens && !all.contains(name)
         || simple(name, all).isPresent();
   }
 

@@ -34,7 +34,7 @@ record PluginOptions(OptionCatalogue catalogue, Map<String, String> file) {
    * Returns whether this is the unused {@code logs.dir} that the Bitnami chart writes next to
    * {@code log.dir}.
    */
-  boolean isOfChart(String name) {
+  boolean isBitnamiLogsDir(String name) {
     return name.equals("logs.dir") && file.containsKey("log.dir");
   }
 
@@ -48,7 +48,8 @@ record PluginOptions(OptionCatalogue catalogue, Map<String, String> file) {
   /** Returns whether the config refers to a third-party class, whose properties are unknown. */
   boolean hasPlugIn() {
     return file.keySet().stream()
-        .anyMatch(name -> isPlugInOption(name) && PluggableClasses.hasForeign(file.get(name)));
+        .anyMatch(
+            name -> isPlugInOption(name) && PluggableClasses.hasThirdPartyClass(file.get(name)));
   }
 
   private boolean isPlugInOption(String name) {

@@ -38,7 +38,7 @@ public final class ApiGroups {
   }
 
   /** Returns whether K3s installs the group on top of Kubernetes (K3s, "Packaged components"). */
-  public static boolean isOfK3s(String group) {
+  public static boolean isInstalledByK3s(String group) {
     return OF_K3S.contains(group);
   }
 

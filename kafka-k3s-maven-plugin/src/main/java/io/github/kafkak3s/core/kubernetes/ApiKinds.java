@@ -39,7 +39,7 @@ public final class ApiKinds {
    *
    * @param group the group without the version
    */
-  public static Optional<Served> meant(String group, String kind) {
+  public static Optional<Served> suggest(String group, String kind) {
     // The API server requires a dot in the name of a custom resource group.
     boolean isOwn = group.indexOf('.') < 0 || ApiGroups.isBuiltIn(group);
     String version = VERSIONS.get(kind);

@@ -70,7 +70,7 @@ public enum FieldSyntax {
   }
 
   /** Returns whether this syntax applies to a map whose keys must be valid label keys. */
-  public boolean isOfMap() {
+  public boolean appliesToMap() {
     return this == LABELS || this == KEYS;
   }
 

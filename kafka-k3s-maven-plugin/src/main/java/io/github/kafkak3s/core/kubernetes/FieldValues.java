@@ -79,7 +79,7 @@ public final class FieldValues {
     private static final Demands NONE = new Demands(List.of(), List.of(), List.of(), List.of());
 
     /** Returns whether at least one field must be set. */
-    public boolean needSome() {
+    public boolean requiresAnyField() {
       return !one.isEmpty() || !some.isEmpty() || fields.stream().anyMatch(Demand::isRequired);
     }
   }

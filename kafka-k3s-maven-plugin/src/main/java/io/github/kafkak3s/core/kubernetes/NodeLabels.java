@@ -15,9 +15,9 @@ public final class NodeLabels {
    * Returns the topology label that differs from the key by one edit. Any other key may be a custom
    * label.
    */
-  public static Optional<String> missed(String key) {
+  public static Optional<String> correctionFor(String key) {
     for (String label : TOPOLOGY) {
-      if (NearestName.isOneOff(key, label)) {
+      if (NearestName.differsByOneEdit(key, label)) {
         return Optional.of(label);
       }
     }

@@ -14,7 +14,7 @@ final class PasteArtifacts {
   private static final String FENCE = "```";
 
   /** Matches a non-ASCII space where YAML requires a regular space. */
-  private static final Pattern ODD_BLANK = Pattern.compile("(?:^ *|[:-])([\\p{Zs}&&[^ ]])");
+  private static final Pattern NON_ASCII_SPACE = Pattern.compile("(?:^ *|[:-])([\\p{Zs}&&[^ ]])");
 
   /** Matches a Helm template expression used as a value or a line. */
   private static final Pattern TEMPLATE = Pattern.compile("(?:^|[:-]) *(\\{\\{)");
@@ -56,7 +56,7 @@ final class PasteArtifacts {
               "write the value itself; if the string must contain it, put it in quotes");
         }
       }
-      Matcher odd = ODD_BLANK.matcher(content);
+      Matcher odd = NON_ASCII_SPACE.matcher(content);
       // Ignore unusual spaces in comments.
       if (odd.find() && content.lastIndexOf('#', odd.start(1)) < 0) {
         int column = 1 + content.codePointCount(0, odd.start(1));

@@ -34,7 +34,7 @@ public final class ScalarTypes {
    * Returns the implicit type of a scalar: {@code a number}, {@code a boolean} or {@code a date}.
    * Returns empty for strings and null.
    */
-  public static Optional<String> retyped(YamlScalar scalar) {
+  public static Optional<String> implicitType(YamlScalar scalar) {
     String text = scalar.text();
     if (!scalar.isPlain() || text.isEmpty() || text.length() > MAX_NUMBER_LENGTH) {
       return Optional.empty();

@@ -14,7 +14,7 @@ public final class YamlList extends YamlNode {
   @Override
   void bindChildren() {
     for (int i = 0; i < items.size(); i++) {
-      items.get(i).below(this, Integer.toString(i));
+      items.get(i).bindTo(this, Integer.toString(i));
     }
   }
 
@@ -23,7 +23,7 @@ public final class YamlList extends YamlNode {
    * locations and pointers.
    */
   public YamlList with(List<YamlNode> otherItems) {
-    return here(new YamlList(file(), line(), column(), otherItems));
+    return withSamePointer(new YamlList(file(), line(), column(), otherItems));
   }
 
   public List<YamlNode> items() {

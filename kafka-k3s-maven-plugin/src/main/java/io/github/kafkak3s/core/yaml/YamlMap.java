@@ -53,8 +53,8 @@ public final class YamlMap extends YamlNode {
   @Override
   void bindChildren() {
     for (Entry entry : entries.values()) {
-      entry.key().below(this, entry.name());
-      entry.value().below(this, entry.name());
+      entry.key().bindTo(this, entry.name());
+      entry.value().bindTo(this, entry.name());
     }
   }
 
@@ -63,7 +63,8 @@ public final class YamlMap extends YamlNode {
    * their own locations and pointers.
    */
   public YamlMap with(Map<String, Entry> otherEntries) {
-    return here(new YamlMap(file(), line(), column(), new LinkedHashMap<>(otherEntries)));
+    return withSamePointer(
+        new YamlMap(file(), line(), column(), new LinkedHashMap<>(otherEntries)));
   }
 
   /**

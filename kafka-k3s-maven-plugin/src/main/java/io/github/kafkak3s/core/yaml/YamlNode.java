@@ -32,7 +32,7 @@ public abstract sealed class YamlNode permits YamlMap, YamlList, YamlScalar {
    * Binds this node and its children to their first parent. Binding runs in document order, so an
    * aliased value gets the pointer of its anchor.
    */
-  final void below(YamlNode newParent, String newStep) {
+  final void bindTo(YamlNode newParent, String newStep) {
     if (parent == null) {
       parent = newParent;
       step = JsonPointer.escape(newStep);
@@ -44,21 +44,21 @@ public abstract sealed class YamlNode permits YamlMap, YamlList, YamlScalar {
 
   /** Returns an empty string node at this node's location. */
   public final YamlScalar emptyText() {
-    return here(new YamlScalar(file, line, column, "", false, 0));
+    return withSamePointer(new YamlScalar(file, line, column, "", false, 0));
   }
 
   /** Returns an empty mapping at this node's location. */
   public final YamlMap emptyMap() {
-    return here(new YamlMap(file, line, column, Map.of()));
+    return withSamePointer(new YamlMap(file, line, column, Map.of()));
   }
 
   /** Returns an empty list at this node's location. */
   public final YamlList emptyList() {
-    return here(new YamlList(file, line, column, List.of()));
+    return withSamePointer(new YamlList(file, line, column, List.of()));
   }
 
   /** Gives a replacement node the same JSON pointer as this node. */
-  final <T extends YamlNode> T here(T other) {
+  final <T extends YamlNode> T withSamePointer(T other) {
     ((YamlNode) other).parent = parent;
     ((YamlNode) other).step = step;
     return other;

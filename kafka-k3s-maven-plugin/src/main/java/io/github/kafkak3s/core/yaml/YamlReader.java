@@ -138,7 +138,7 @@ public final class YamlReader {
     YamlReader reader = new YamlReader(file, text, codePoints, limits, findings, duplicateKey);
     try {
       reader.documents(documents);
-    } catch (Fault | YAMLException | NumberFormatException e) {
+    } catch (SyntaxError | YAMLException | NumberFormatException e) {
       Finding stumble = reader.finding(e);
       findings.add(conflict(file, text)
           .or(() -> PasteArtifacts.cause(text, stumble.place()))
@@ -160,7 +160,7 @@ public final class YamlReader {
   }
 
   private Finding finding(RuntimeException fault) {
-    if (fault instanceof Fault own) {
+    if (fault instanceof SyntaxError own) {
       return finding(own.place, own.getMessage(), own.help);
     }
     if (fault instanceof MarkedYAMLException e) {
@@ -237,7 +237,7 @@ public final class YamlReader {
     boolean open = openAnchors.contains(event.getAnchor());
     Anchored anchored = anchors.get(event.getAnchor());
     if (open || anchored == null) {
-      throw new Fault(
+      throw new SyntaxError(
           place(file, event.getStartMark()),
           open
               ? "the alias *" + event.getAnchor() + " is inside the value that it refers to"
@@ -252,14 +252,15 @@ public final class YamlReader {
   private void deepen(int levels, Mark mark) {
     deepest = Math.max(deepest, depth + levels);
     if (depth + levels > limits.depth()) {
-      throw new Fault(place(file, mark), "nested deeper than " + limits.depth() + " levels", "");
+      throw new SyntaxError(
+          place(file, mark), "nested deeper than " + limits.depth() + " levels", "");
     }
   }
 
   private void count(long more, Mark mark) {
     nodes += more;
     if (nodes > limits.nodes()) {
-      throw new Fault(
+      throw new SyntaxError(
           place(file, mark),
           "more than " + limits.nodes() + " values, aliases counted as often as they are used",
           "split the file, or use fewer aliases");
@@ -277,14 +278,14 @@ public final class YamlReader {
     }
     Mark mark = event.getStartMark();
     // Only an escape sequence can produce an unpaired surrogate.
-    if (event.isDQuoted() && holdsHalfCharacter(event.getValue())) {
-      throw new Fault(
+    if (event.isDQuoted() && hasUnpairedSurrogate(event.getValue())) {
+      throw new SyntaxError(
           place(file, mark),
           "an escape in this text is half a surrogate pair, not a character",
           "write the character itself");
     }
     if (startsWithTab(event)) {
-      throw new Fault(
+      throw new SyntaxError(
           place(file, mark),
           "the first line of this text starts with a tab, which kubectl takes for its indentation",
           "put the text in double quotes, with \\t for the tab");
@@ -306,7 +307,7 @@ public final class YamlReader {
     return isBlock && event.getValue().startsWith("\t", start);
   }
 
-  private static boolean holdsHalfCharacter(String text) {
+  private static boolean hasUnpairedSurrogate(String text) {
     for (int at = 0; at < text.length(); at += Character.charCount(text.codePointAt(at))) {
       // A code point in this range is an unpaired surrogate.
       int c = text.codePointAt(at);
@@ -344,7 +345,7 @@ public final class YamlReader {
     while (!parser.checkEvent(Event.ID.MappingEnd)) {
       Mark keyMark = parser.peekEvent().getStartMark();
       if (!(node() instanceof YamlScalar key)) {
-        throw new Fault(place(file, keyMark), "a key must be text, not a map or a list", "");
+        throw new SyntaxError(place(file, keyMark), "a key must be text, not a map or a list", "");
       }
       YamlNode value = node();
       if (key.isPlain() && key.text().equals(MERGE_KEY)) {
@@ -353,7 +354,7 @@ public final class YamlReader {
       }
       YamlMap.Entry first = own.putIfAbsent(key.text(), new YamlMap.Entry(key, value));
       if (first != null) {
-        Fault fault = new Fault(
+        SyntaxError fault = new SyntaxError(
             place(file, keyMark),
             "the key \"" + Texts.shown(key.text())
                 + "\" is duplicated in one map: it is already on line "
@@ -381,15 +382,15 @@ public final class YamlReader {
     List<YamlNode> sources = value instanceof YamlList list ? list.items() : List.of(value);
     for (YamlNode source : sources) {
       if (!(source instanceof YamlMap map)) {
-        throw new Fault(
+        throw new SyntaxError(
             source.place(), "<< merges a map or a list of maps, not " + source.kind(), "");
       }
       merged.add(map);
     }
   }
 
-  private Fault unknownTag(Mark mark, String tag) {
-    return new Fault(
+  private SyntaxError unknownTag(Mark mark, String tag) {
+    return new SyntaxError(
         place(file, mark),
         "the tag " + Texts.shown(tag.replace(TAG_PREFIX, "!!")) + " is not supported",
         "remove it: the type of every value is known without tags");
@@ -469,12 +470,12 @@ public final class YamlReader {
   }
 
   /** Aborts parsing. Always caught within this class. */
-  private static final class Fault extends RuntimeException {
+  private static final class SyntaxError extends RuntimeException {
     private static final long serialVersionUID = 1L;
     private final transient Place place;
     private final String help;
 
-    Fault(Place place, String message, String help) {
+    SyntaxError(Place place, String message, String help) {
       super(message, null, false, false);
       this.place = place;
       this.help = help;

@@ -30,12 +30,12 @@ public final class YamlScalar extends YamlNode {
 
   /** Returns a string scalar with the given text at this scalar's location. */
   public YamlScalar with(String otherText) {
-    return here(new YamlScalar(file(), line(), column(), otherText, false, 0));
+    return withSamePointer(new YamlScalar(file(), line(), column(), otherText, false, 0));
   }
 
   /** Returns an unquoted scalar with the given text at this scalar's location. */
   public YamlScalar plain(String otherText) {
-    return here(new YamlScalar(file(), line(), column(), otherText, true, 0));
+    return withSamePointer(new YamlScalar(file(), line(), column(), otherText, true, 0));
   }
 
   /**
@@ -47,8 +47,8 @@ public final class YamlScalar extends YamlNode {
     YamlScalar scalar =
         new YamlScalar(file, line, Math.min(line, 1), text, false, line == 0 ? 1 : 0);
     YamlScalar data = scalar.with("");
-    data.below(scalar.with(""), "data");
-    scalar.below(data, key);
+    data.bindTo(scalar.with(""), "data");
+    scalar.bindTo(data, key);
     return scalar;
   }
 

@@ -33,7 +33,7 @@ final class Drain {
 
   private void take(int[] pods, int[] taken, int kind, ToIntFunction<int[]> weight) {
     if (kind == pods.length) {
-      if (weight.applyAsInt(taken) > most && packing.isOneNode(taken)) {
+      if (weight.applyAsInt(taken) > most && packing.fitsOnOneNode(taken)) {
         most = weight.applyAsInt(taken);
         best = taken.clone();
       }

@@ -52,7 +52,7 @@ record FailureModel(
    *
    * @return whether the enumeration was complete
    */
-  boolean breaking(Promise promise, Visitor visitor) {
+  boolean visitBreakingSets(Promise promise, Visitor visitor) {
     SmallestSets sets = new SmallestSets(sizes());
     switch (promise) {
       case CONTROL -> ofQuorum(sets, visitor);
@@ -81,7 +81,7 @@ record FailureModel(
         }
       }
     }
-    return !sets.isCut();
+    return !sets.isTruncated();
   }
 
   /** Visits the smallest sets of voters whose loss leaves the quorum without a majority. */

@@ -47,14 +47,15 @@ final class FailureModelReader {
   /**
    * Returns the reason why fault tolerance cannot be proved for the cluster, or empty if it can.
    */
-  Optional<String> gap() {
+  Optional<String> unprovableReason() {
     Set<Integer> ids = new HashSet<>();
     for (KafkaNode node : cluster.nodes()) {
-      if (bundle.set().isChanged(node.workload().object())) {
+      if (bundle.set().hasUnknownChanges(node.workload().object())) {
         return Optional.of("a kustomization changes " + node.workload().displayName());
       }
-      if (!node.meantFiles().isEmpty()) {
-        return Optional.of("Kafka runs without " + node.meantFiles().get(0).key());
+      if (!node.intendedConfigFiles().isEmpty()) {
+        return Optional.of(
+            "Kafka runs without " + node.intendedConfigFiles().get(0).key());
       }
       if (!node.declared().complete()) {
         return Optional.of("some options of " + node.podName() + " are unknown");
@@ -69,7 +70,7 @@ final class FailureModelReader {
     if (evictable.contains(OptionalInt.empty())) {
       return Optional.of("a PodDisruptionBudget cannot be read");
     }
-    if (hasUnusedFactor() && made().isEmpty()) {
+    if (hasUnusedFactor() && createdTopics().isEmpty()) {
       return Optional.of("clients create the topics, and choose their replication factor");
     }
     return cluster.brokers().isEmpty() ? Optional.of("no broker is known") : Optional.empty();
@@ -80,7 +81,7 @@ final class FailureModelReader {
    */
   List<Unresolved> unknowns() {
     List<Unresolved> unknowns = new ArrayList<>();
-    if (gap().isPresent()) {
+    if (unprovableReason().isPresent()) {
       return unknowns;
     }
     for (KafkaNode node : cluster.controllers()) {
@@ -142,7 +143,7 @@ final class FailureModelReader {
             topology,
             workloads.stream().mapToInt(RollingUpdate::podsAtOnce).toArray(),
             evictable.stream().mapToInt(OptionalInt::orElseThrow).toArray(),
-            Topics.of(cluster, bundle.context().minIsr(), made(), !hasUnusedFactor()),
+            Topics.of(cluster, bundle.context().minIsr(), createdTopics(), !hasUnusedFactor()),
             voters(),
             isErased(),
             areRacksKnown()));
@@ -166,7 +167,7 @@ final class FailureModelReader {
    * Returns the topics that the bundle creates. With several clusters, their target is unknown, so
    * none is returned.
    */
-  private List<TopicCall> made() {
+  private List<TopicCall> createdTopics() {
     List<TopicCall> made = new ArrayList<>();
     if (bundle.clusters().size() == 1) {
       made.addAll(TopicCall.declared(bundle));

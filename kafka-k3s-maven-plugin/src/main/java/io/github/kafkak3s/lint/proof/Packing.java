@@ -19,7 +19,7 @@ final class Packing {
   private final Topology topology;
   private final int[] all;
   private final Map<IntBuffer, Boolean> together = new HashMap<>();
-  private boolean isCut;
+  private boolean isTruncated;
 
   /**
    * Creates a search over a topology.
@@ -33,8 +33,8 @@ final class Packing {
   }
 
   /** Returns whether any search hit its limit and so may be incomplete. */
-  boolean isCut() {
-    return isCut;
+  boolean isTruncated() {
+    return isTruncated;
   }
 
   /**
@@ -48,12 +48,12 @@ final class Packing {
   List<int[]> nodes(int[] pods, int most) {
     Search search = new Search(pods, -1L, most, false);
     search.put(0, 0);
-    isCut |= search.steps < 0;
+    isTruncated |= search.steps < 0;
     return search.best;
   }
 
   /** Returns whether all the given pods can run on one Kubernetes node. */
-  boolean isOneNode(int[] pods) {
+  boolean fitsOnOneNode(int[] pods) {
     Boolean known = together.get(IntBuffer.wrap(pods));
     if (known == null) {
       known = nodes(pods, 1) != null;
@@ -69,7 +69,7 @@ final class Packing {
   List<int[]> zones(int[] pods, int most) {
     int zones = topology.zones().size();
     if (zones > MAX_ZONES) {
-      isCut = true;
+      isTruncated = true;
       return null;
     }
     for (int count = 0; count <= Math.min(most, zones); count++) {
@@ -90,7 +90,7 @@ final class Packing {
     }
     Search search = new Search(pods, nodes, Topology.ANY_NUMBER, true);
     search.put(0, 0);
-    isCut |= search.steps < 0;
+    isTruncated |= search.steps < 0;
     if (search.best == null) {
       return null;
     }

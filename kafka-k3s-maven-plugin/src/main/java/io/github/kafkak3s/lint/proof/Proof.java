@@ -93,7 +93,7 @@ public record Proof(
 
   private static Proof of(ManifestModel bundle, KafkaCluster cluster, String blockers) {
     FailureModelReader reader = new FailureModelReader(bundle, cluster);
-    Optional<String> gap = reader.gap();
+    Optional<String> gap = reader.unprovableReason();
     Optional<FailureModel> model = gap.isPresent() ? Optional.empty() : reader.read();
     Workload first = cluster.workloads().get(0);
     return new Proof(
@@ -106,9 +106,9 @@ public record Proof(
         cluster.name(),
         cluster.brokers().size(),
         cluster.controllers().size(),
-        cluster.others().size(),
+        cluster.nodesWithUnknownRoles().size(),
         bundle.replicatesTopics(cluster),
-        cluster.brokers().stream().allMatch(InSyncProbe::decides),
+        cluster.brokers().stream().allMatch(InSyncProbe::isUsedBy),
         keys(cluster),
         blockers,
         model.isPresent() ? "" : gap.orElse(TOO_MANY),

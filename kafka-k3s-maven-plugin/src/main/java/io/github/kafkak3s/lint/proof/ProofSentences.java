@@ -35,7 +35,7 @@ final class ProofSentences {
       Map<String, List<Promise>> together = new LinkedHashMap<>();
       Map<Promise, String> alone = new EnumMap<>(Promise.class);
       breaks.forEach((promise, found) -> {
-        if (isSaid(failure, found)) {
+        if (isReported(failure, found)) {
           MinimalFailure smallest = found.get(failure);
           if (promise == Promise.DURABILITY) {
             alone.put(promise, sentence(promise, failure, smallest));
@@ -61,7 +61,7 @@ final class ProofSentences {
     return smallest.cause().isQuorum() ? "" : " (" + smallest.cause().what() + ")";
   }
 
-  private static boolean isSaid(Failure failure, Map<Failure, MinimalFailure> found) {
+  private static boolean isReported(Failure failure, Map<Failure, MinimalFailure> found) {
     MinimalFailure pods = found.get(Failure.POD);
     MinimalFailure smallest = found.get(failure);
     if (smallest == null || pods == null || failure == Failure.POD) {

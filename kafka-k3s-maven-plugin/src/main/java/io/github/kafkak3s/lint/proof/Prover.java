@@ -33,13 +33,13 @@ final class Prover {
       return known;
     }
     Prover prover = new Prover(model, promise);
-    if (!model.breaking(promise, prover::see)) {
+    if (!model.visitBreakingSets(promise, prover::recordBreakingSet)) {
       return known;
     }
     for (Map.Entry<Failure, MinimalFailure> found : prover.worst.entrySet()) {
       Failure failure = found.getKey();
       int size = found.getValue().size();
-      if (prover.sure.getOrDefault(failure, -1) == size && prover.isJudged(failure)) {
+      if (prover.sure.getOrDefault(failure, -1) == size && prover.isReliable(failure)) {
         known.put(failure, found.getValue());
       }
     }
@@ -50,21 +50,21 @@ final class Prover {
    * Returns whether a result is reliable. Racks affect which replicas fail together, but not how
    * many pods may fail.
    */
-  private boolean isJudged(Failure failure) {
+  private boolean isReliable(Failure failure) {
     return failure == Failure.POD
-        || !packing.isCut() && (promise == Promise.CONTROL || model.areRacksKnown());
+        || !packing.isTruncated() && (promise == Promise.CONTROL || model.areRacksKnown());
   }
 
-  private void see(int[] pods, Cause cause) {
+  private void recordBreakingSet(int[] pods, Cause cause) {
     int total = Packing.sum(pods);
     keep(Failure.POD, total, new int[pods.length], singles(pods), cause);
     lower(Failure.POD, total);
-    seeNodes(pods, total, cause);
-    seeZones(pods, cause);
-    seePlanned(Failure.ROLL, pods, total, rolled(pods), cause);
+    recordNodeFailures(pods, total, cause);
+    recordZoneFailures(pods, cause);
+    recordPlannedDowntime(Failure.ROLL, pods, total, rolled(pods), cause);
     int[] drained = new Drain(model, packing).most(pods, away -> Packing.sum(missing(away, cause)));
     if (drained != null) {
-      seePlanned(Failure.DRAIN, pods, total, drained, cause);
+      recordPlannedDowntime(Failure.DRAIN, pods, total, drained, cause);
     }
   }
 
@@ -84,7 +84,7 @@ final class Prover {
     return known == null ? Topology.ANY_NUMBER : known - 1;
   }
 
-  private void seeNodes(int[] pods, int total, Cause cause) {
+  private void recordNodeFailures(int[] pods, int total, Cause cause) {
     MinimalFailure known = worst.get(Failure.NODE);
     int bound = below(known == null ? null : known.size());
     List<int[]> nodes = bound < 0 ? null : packing.nodes(pods, bound);
@@ -98,7 +98,7 @@ final class Prover {
     }
   }
 
-  private void seeZones(int[] pods, Cause cause) {
+  private void recordZoneFailures(int[] pods, Cause cause) {
     if (model.topology().zones().isEmpty()) {
       return;
     }
@@ -122,7 +122,8 @@ final class Prover {
   }
 
   /** Records how many more pods must fail while a rolling update or drain has taken others down. */
-  private void seePlanned(Failure failure, int[] pods, int total, int[] away, Cause cause) {
+  private void recordPlannedDowntime(
+      Failure failure, int[] pods, int total, int[] away, Cause cause) {
     int[] planned = missing(away, cause);
     int count = Packing.sum(planned);
     int[] rest = pods.clone();

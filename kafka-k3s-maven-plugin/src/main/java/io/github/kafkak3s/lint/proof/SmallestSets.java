@@ -23,7 +23,7 @@ final class SmallestSets {
   }
 
   /** Returns whether the limit was reached, so that some sets were skipped. */
-  boolean isCut() {
+  boolean isTruncated() {
     return left < 0;
   }
 

@@ -70,7 +70,7 @@ public final class ProofText {
       return cluster + ": cannot tell which failures it survives; KK1015 says what is unknown";
     }
     if (pods.getAsInt() < 0) {
-      return cluster + cannot();
+      return cluster + describeStartupFailure();
     }
     if (pods.getAsInt() == 0) {
       return cluster
@@ -102,7 +102,7 @@ public final class ProofText {
   }
 
   /** Describes why the cluster does not work even without failures. */
-  private String cannot() {
+  private String describeStartupFailure() {
     Cause cause = first(Failure.POD, 0).orElseThrow().cause();
     return cause.isQuorum()
         ? " cannot form a quorum"

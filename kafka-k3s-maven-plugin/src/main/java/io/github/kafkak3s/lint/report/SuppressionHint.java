@@ -34,7 +34,7 @@ public final class SuppressionHint {
         // An unused suppression should be removed, not suppressed.
         .filter(finding -> !finding.rule().equals(InputRules.UNUSED_SUPPRESSION))
         // A comment would also suppress the finding in the other environments.
-        .filter(finding -> !EnvironmentAdvice.isOfSome(finding))
+        .filter(finding -> !EnvironmentAdvice.affectsOnlySomeEnvironments(finding))
         .map(finding -> line(finding, prefix))
         .distinct()
         .limit(MAX_LINES)

@@ -34,7 +34,7 @@ public record BundleStore(Path output, String displayName) {
   public Optional<Comparison> compare(GeneratedOutput emission, Findings findings) {
     DiskComparison comparison = new DiskComparison(output, displayName);
     try {
-      return Optional.of(comparison.with(emission));
+      return Optional.of(comparison.compareWith(emission));
     } catch (IOException e) {
       findings.add(
           UNWRITABLE_OUTPUT,

@@ -41,15 +41,15 @@ final class DiskComparison {
     return current;
   }
 
-  Comparison with(GeneratedOutput emission) throws IOException {
+  Comparison compareWith(GeneratedOutput emission) throws IOException {
     Optional<BasicFileAttributes> attributes = attributes(output);
     Set<String> present = new TreeSet<>();
     if (attributes.isPresent()) {
       if (!attributes.get().isDirectory()) {
         // Parent directories may be symbolic links. The output directory itself may not, so that
         // files end up at the configured path.
-        return new Comparison(
-            List.of(new Comparison.Item(output, displayName, noDirectory(attributes.get()), "")));
+        return new Comparison(List.of(
+            new Comparison.Item(output, displayName, stateOfNonDirectory(attributes.get()), "")));
       }
       present = list(output);
     }
@@ -74,7 +74,7 @@ final class DiskComparison {
     current = directoryName;
     Optional<BasicFileAttributes> attributes = attributes(directory);
     if (attributes.isPresent() && !attributes.get().isDirectory()) {
-      FileState state = noDirectory(attributes.get());
+      FileState state = stateOfNonDirectory(attributes.get());
       compiled.add(new Comparison.Item(directory, directoryName, state, ""));
       return;
     }
@@ -118,23 +118,23 @@ final class DiskComparison {
         others.add(new Comparison.Item(path, current, FileState.LEFTOVER, ""));
       } else if (emission.complete()
           && Files.isDirectory(path, NOFOLLOW_LINKS)
-          && holdsOurs(path)) {
+          && containsGeneratedFiles(path)) {
         others.add(new Comparison.Item(path, current, FileState.GONE, ""));
       }
     }
   }
 
-  private boolean holdsOurs(Path directory) throws IOException {
+  private boolean containsGeneratedFiles(Path directory) throws IOException {
     for (String file : list(directory)) {
       Path path = directory.resolve(file);
-      if (Files.isRegularFile(path, NOFOLLOW_LINKS) && Ownership.bearsHeader(start(path))) {
+      if (Files.isRegularFile(path, NOFOLLOW_LINKS) && Ownership.hasHeader(readPrefix(path))) {
         return true;
       }
     }
     return false;
   }
 
-  private static FileState noDirectory(BasicFileAttributes attributes) {
+  private static FileState stateOfNonDirectory(BasicFileAttributes attributes) {
     return attributes.isSymbolicLink() ? FileState.LINK : FileState.BLOCKED;
   }
 
@@ -159,15 +159,15 @@ final class DiskComparison {
     }
     boolean isEqual =
         attributes.size() == expected.length && Arrays.equals(Files.readAllBytes(path), expected);
-    return isEqual ? FileState.UNCHANGED : differing(start(path), oursByName);
+    return isEqual ? FileState.UNCHANGED : stateOfChangedFile(readPrefix(path), oursByName);
   }
 
   /**
    * Classifies a file whose content differs. An empty file is safe to overwrite, and a power
    * failure can leave a generated file empty.
    */
-  private static FileState differing(byte[] bytes, boolean oursByName) {
-    boolean ours = oursByName || bytes.length == 0 || Ownership.bearsHeader(bytes);
+  private static FileState stateOfChangedFile(byte[] bytes, boolean oursByName) {
+    boolean ours = oursByName || bytes.length == 0 || Ownership.hasHeader(bytes);
     return ours ? FileState.EDITED : FileState.FOREIGN;
   }
 
@@ -179,7 +179,7 @@ final class DiskComparison {
     if (Ownership.isTemporary(file)) {
       return FileState.LEFTOVER;
     }
-    if (Files.isRegularFile(path, NOFOLLOW_LINKS) && Ownership.bearsHeader(start(path))) {
+    if (Files.isRegularFile(path, NOFOLLOW_LINKS) && Ownership.hasHeader(readPrefix(path))) {
       return FileState.STALE;
     }
     if (file.startsWith(".argocd-source") && file.endsWith(".yaml")) {
@@ -220,9 +220,9 @@ final class DiskComparison {
   }
 
   /** Reads just enough of a file to check for the generated-file header. */
-  private static byte[] start(Path path) throws IOException {
+  private static byte[] readPrefix(Path path) throws IOException {
     try (InputStream in = Files.newInputStream(path)) {
-      return in.readNBytes(Ownership.DECIDING_BYTES);
+      return in.readNBytes(Ownership.HEADER_CHECK_BYTES);
     }
   }
 }

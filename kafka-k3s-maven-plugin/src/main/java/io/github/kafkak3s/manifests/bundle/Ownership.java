@@ -16,7 +16,7 @@ public final class Ownership {
   private static final String TEMPORARY = ".kafka-k3s-tmp";
 
   /** The number of bytes needed to detect the header and its line ending. */
-  static final int DECIDING_BYTES = HEADER.length() + 2;
+  static final int HEADER_CHECK_BYTES = HEADER.length() + 2;
 
   private Ownership() {}
 
@@ -24,9 +24,9 @@ public final class Ownership {
    * Returns whether a file starts with the header. CRLF is accepted, because Git may convert line
    * endings on checkout ({@code core.autocrlf}).
    *
-   * @param bytes the file's content, or at least its first {@link #DECIDING_BYTES} bytes
+   * @param bytes the file's content, or at least its first {@link #HEADER_CHECK_BYTES} bytes
    */
-  static boolean bearsHeader(byte[] bytes) {
+  static boolean hasHeader(byte[] bytes) {
     String start = new String(bytes, StandardCharsets.ISO_8859_1);
     return start.equals(HEADER)
         || start.startsWith(HEADER + "\n")

@@ -47,7 +47,7 @@ public final class ClusterDns {
    *     domain
    * @param isCertain whether the host is a fully qualified cluster DNS name
    */
-  private record Reading(
+  private record Interpretation(
       String host,
       String pod,
       String service,
@@ -105,14 +105,14 @@ public final class ClusterDns {
       default:
         break;
     }
-    List<Reading> readings = readings(host, namespace);
-    for (Reading reading : readings) {
+    List<Interpretation> readings = interpretations(host, namespace);
+    for (Interpretation reading : readings) {
       ResolvedHost found = find(reading);
       if (found != null) {
         return found;
       }
     }
-    for (Reading reading : readings) {
+    for (Interpretation reading : readings) {
       ResolvedHost meant = reading.pod.isEmpty() ? missingService(reading) : missingPod(reading);
       if (meant != null) {
         return meant;
@@ -122,7 +122,7 @@ public final class ClusterDns {
   }
 
   /** Returns the possible interpretations of a host name, in search domain order. */
-  private static List<Reading> readings(String host, String namespace) {
+  private static List<Interpretation> interpretations(String host, String namespace) {
     boolean isAbsolute = host.endsWith(".");
     String[] labels = (isAbsolute ? host.substring(0, host.length() - 1) : host)
         .toLowerCase(Locale.ROOT)
@@ -136,19 +136,19 @@ public final class ClusterDns {
     }
     boolean isFull = end < labels.length;
     int count = isFull ? end : labels.length;
-    List<Reading> readings = new ArrayList<>();
+    List<Interpretation> readings = new ArrayList<>();
     if (!isFull && !isAbsolute && count < 3) {
-      readings.add(new Reading(
+      readings.add(new Interpretation(
           host, count == 2 ? labels[0] : "", labels[count - 1], namespace, false, false));
     }
     if ((isFull || !isAbsolute) && (count == 2 || count == 3)) {
-      readings.add(new Reading(
+      readings.add(new Interpretation(
           host, count == 3 ? labels[0] : "", labels[count - 2], labels[count - 1], true, isFull));
     }
     return readings;
   }
 
-  private ResolvedHost find(Reading reading) {
+  private ResolvedHost find(Interpretation reading) {
     Optional<Service> service = service(reading.namespace, reading.service);
     if (service.isEmpty()) {
       return null;
@@ -181,14 +181,14 @@ public final class ClusterDns {
    * Diagnoses an unresolvable name of the form {@code <pod>.<service>}. Returns null if it does not
    * look like a pod name.
    */
-  private ResolvedHost missingPod(Reading reading) {
+  private ResolvedHost missingPod(Interpretation reading) {
     Optional<Service> service = service(reading.namespace, reading.service);
     boolean isCluster = reading.isCertain || service.isPresent();
     ResolvedHost elsewhere = null;
     for (Workload workload : workloads) {
       Optional<PodIdentity> pod = pod(workload, reading.pod);
       boolean isGoverned = workload.subdomain().equals(reading.service);
-      if (pod.isEmpty() || !isCluster && !isGoverned && !isLikeAService(reading, workload)) {
+      if (pod.isEmpty() || !isCluster && !isGoverned && !looksLikeService(reading, workload)) {
         continue;
       }
       if (K8sObject.maybeSameNamespace(workload.object().namespace(), reading.namespace)) {
@@ -220,7 +220,7 @@ public final class ClusterDns {
    * Distinguishes a wrong Service name from a local domain such as {@code lan}. A label with a
    * hyphen, or one similar to the workload's Service name, is taken as a Service.
    */
-  private boolean isLikeAService(Reading reading, Workload workload) {
+  private boolean looksLikeService(Interpretation reading, Workload workload) {
     String own = workload.subdomain();
     return isNamespace(reading.namespace)
         && (reading.service.indexOf('-') > 0
@@ -232,7 +232,7 @@ public final class ClusterDns {
   /**
    * Diagnoses an unresolvable Service name. Returns null if it does not look like a Service name.
    */
-  private ResolvedHost missingService(Reading reading) {
+  private ResolvedHost missingService(Interpretation reading) {
     if (reading.isNamed && !reading.isCertain && !isNamespace(reading.namespace)) {
       return null;
     }

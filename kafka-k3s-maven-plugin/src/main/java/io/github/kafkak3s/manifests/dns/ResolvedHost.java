@@ -72,7 +72,7 @@ public record ResolvedHost(
   /**
    * Returns whether the host is a cluster-internal DNS name, which external clients cannot resolve.
    */
-  public boolean isOfCluster() {
+  public boolean isClusterInternal() {
     return switch (kind) {
       case SERVICE,
           POD,
@@ -89,13 +89,13 @@ public record ResolvedHost(
    * Returns whether the host refers to a pod or Service of the bundle, even if that pod does not
    * exist.
    */
-  public boolean isOfBundle() {
+  public boolean refersToBundle() {
     return kind == Kind.LOOPBACK
         || kind != Kind.OTHER_NAMESPACE && (pod.isPresent() || service.isPresent());
   }
 
   /** Returns whether the host refers to pods of the workload, even if the name does not resolve. */
-  public boolean means(Workload workload) {
+  public boolean refersTo(Workload workload) {
     return pod.isPresent()
         ? pod.get().workload().equals(workload)
         : service.isPresent() && service.get().selects(workload);

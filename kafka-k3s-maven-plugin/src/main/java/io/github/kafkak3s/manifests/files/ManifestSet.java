@@ -105,8 +105,8 @@ public record ManifestSet(
       for (K8sObject kustomization : kustomizations) {
         KustomizeFiles files =
             KustomizeFiles.of(FileNames.directory(kustomization.file()), kustomization.node());
-        helping.addAll(files.helping());
-        taken.addAll(files.taken());
+        helping.addAll(files.auxiliary());
+        taken.addAll(files.included());
       }
       helping.removeAll(taken);
       objects.forEach((file, ofFile) ->
@@ -121,7 +121,7 @@ public record ManifestSet(
     Set<String> ids = new HashSet<>();
     applied.forEach(
         object -> ids.add(String.join("/", object.kind(), object.namespace(), object.name())));
-    applied.removeIf(object -> isMade(object, ids));
+    applied.removeIf(object -> isOwnedByController(object, ids));
     SortedMap<String, String> texts = new TreeMap<>(listed.texts());
     // Keep the source files of generated ConfigMaps: findings and suppression comments refer to
     // them.
@@ -141,7 +141,7 @@ public record ManifestSet(
    * Returns whether an object is managed by a controller in the same set. For example, the output
    * of {@code kubectl get all} includes the pods of a StatefulSet.
    */
-  private static boolean isMade(K8sObject object, Set<String> ids) {
+  private static boolean isOwnedByController(K8sObject object, Set<String> ids) {
     return object.node().itemsAt("metadata", "ownerReferences").stream()
         .filter(owner -> owner.textAt("controller").equals("true"))
         .anyMatch(owner -> ids.contains(
@@ -161,7 +161,7 @@ public record ManifestSet(
    * Returns whether a kustomization modifies the object in a way that cannot be evaluated, so the
    * applied object is unknown.
    */
-  public boolean isChanged(K8sObject object) {
+  public boolean hasUnknownChanges(K8sObject object) {
     return kustomized.unfollowed().containsKey(object);
   }
 
@@ -169,8 +169,8 @@ public record ManifestSet(
    * Returns whether the manifests go through Kustomize, directly or through Flux or Argo CD.
    * Kustomize parses more strictly than kubectl.
    */
-  public boolean isBuilt() {
-    return !kustomizations.isEmpty() || objects.stream().anyMatch(K8sObject::isOfFlux);
+  public boolean usesKustomize() {
+    return !kustomizations.isEmpty() || objects.stream().anyMatch(K8sObject::usesFlux);
   }
 
   /** Returns all objects, including objects in files that no kustomization lists. */

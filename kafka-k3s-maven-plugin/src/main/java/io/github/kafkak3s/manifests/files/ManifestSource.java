@@ -31,7 +31,7 @@ public final class ManifestSource {
 
   private Parsed shared;
 
-  private record Parsed(ManifestSet set, Findings faults) {}
+  private record Parsed(ManifestSet set, Findings errors) {}
 
   ManifestSource(
       String directory, SortedMap<String, Path> files, Set<String> data, Set<String> ignored) {
@@ -89,7 +89,7 @@ public final class ManifestSource {
 
   public ManifestSet read(Findings findings) {
     Parsed parsed = parsed(false);
-    findings.addAll(parsed.faults());
+    findings.addAll(parsed.errors());
     return parsed.set();
   }
 

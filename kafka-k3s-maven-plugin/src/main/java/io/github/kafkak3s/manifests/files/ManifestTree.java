@@ -34,7 +34,7 @@ public final class ManifestTree {
   private static final int MAX_DEPTH = 32;
 
   /** A depth value that makes {@code visit} skip subdirectories. */
-  private static final int ALONE = MAX_DEPTH + 1;
+  private static final int NO_RECURSION = MAX_DEPTH + 1;
 
   private static final String CHART = "Chart.yaml";
   private static final String TEMPLATES = "templates";
@@ -45,7 +45,7 @@ public final class ManifestTree {
   private final SortedMap<String, Directory> directories = new TreeMap<>();
 
   /** For each file, the directories whose kustomizations reference it. */
-  private final Map<String, Set<String>> claims = new HashMap<>();
+  private final Map<String, Set<String>> referencedBy = new HashMap<>();
 
   /** The files that are only inputs to Kustomize generators. */
   private final Set<String> data = new HashSet<>();
@@ -86,13 +86,13 @@ public final class ManifestTree {
     Set<String> manifests = new HashSet<>();
     directories.forEach((name, directory) -> {
       for (KustomizeFiles kustomization : directory.kustomizations) {
-        kustomization.taken().stream().filter(other -> !other.equals(name)).forEach(parts::add);
-        Stream.of(kustomization.taken(), kustomization.helping(), kustomization.data())
+        kustomization.included().stream().filter(other -> !other.equals(name)).forEach(parts::add);
+        Stream.of(kustomization.included(), kustomization.auxiliary(), kustomization.data())
             .flatMap(Set::stream)
-            .forEach(file -> claim(name, file, kustomization.data().contains(file)));
+            .forEach(file -> recordReference(name, file, kustomization.data().contains(file)));
         data.addAll(kustomization.data());
-        manifests.addAll(kustomization.taken());
-        manifests.addAll(kustomization.helping());
+        manifests.addAll(kustomization.included());
+        manifests.addAll(kustomization.auxiliary());
       }
     });
     data.removeAll(manifests);
@@ -113,8 +113,8 @@ public final class ManifestTree {
   }
 
   /** Records a file referenced by a directory's kustomization, regardless of its extension. */
-  private void claim(String name, String file, boolean isData) {
-    claims.computeIfAbsent(file, each -> new HashSet<>()).add(name);
+  private void recordReference(String name, String file, boolean isData) {
+    referencedBy.computeIfAbsent(file, each -> new HashSet<>()).add(name);
     Path directory = directories.get(name).path;
     if (FileNames.isBelow(name, file) && (isData || !files.containsKey(file))) {
       path(directory, name, file).ifPresent(path -> {
@@ -161,18 +161,18 @@ public final class ManifestTree {
     }
     boolean isPlain = directory.kustomizations.isEmpty();
     for (String file : directory.files) {
-      Set<String> by = claims.getOrDefault(file, Set.of());
+      Set<String> by = referencedBy.getOrDefault(file, Set.of());
       if (by.isEmpty() || !isPlain && by.contains(name)) {
         of.put(file, files.get(file));
       }
     }
     for (KustomizeFiles kustomization : directory.kustomizations) {
       kustomization.data().forEach(file -> take(file, of));
-      for (String file : kustomization.helping()) {
+      for (String file : kustomization.auxiliary()) {
         take(file, of);
         collectUnlisted(name, FileNames.directory(file), of, seen);
       }
-      for (String other : kustomization.taken()) {
+      for (String other : kustomization.included()) {
         if (take(other, of)) {
           collectUnlisted(name, FileNames.directory(other), of, seen);
         } else {
@@ -210,12 +210,12 @@ public final class ManifestTree {
       String name = open.remove();
       Directory directory = directories.get(name);
       for (KustomizeFiles kustomization : directory.kustomizations) {
-        for (String base : kustomization.taken()) {
+        for (String base : kustomization.included()) {
           Optional<Path> path = directories.containsKey(base)
               ? Optional.empty()
               : path(directory.path, name, base).filter(ManifestTree::isKustomized);
           if (path.isPresent()) {
-            visit(path.get(), base, ALONE);
+            visit(path.get(), base, NO_RECURSION);
             open.add(base);
           }
         }
@@ -251,7 +251,7 @@ public final class ManifestTree {
         } else if (!file.startsWith(".")
             && !Files.isSymbolicLink(entry)
             && !isOutput(entry)
-            && !PluginFiles.isRun(entry)) {
+            && !PluginFiles.isLocalClusterDirectory(entry)) {
           below.put(file, entry);
         }
       });

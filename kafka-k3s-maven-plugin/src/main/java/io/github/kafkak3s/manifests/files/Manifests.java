@@ -82,7 +82,7 @@ public final class Manifests {
           isKey
               ? duplicateKey(
                   fault,
-                  set.isBuilt(),
+                  set.usesKustomize(),
                   lines.computeIfAbsent(
                       fault.place().file(), file -> LINE_BREAK.split(texts.get(file), -1)))
               : ofRule(ManifestRules.NOT_A_MANIFEST, fault).withConsequence(REJECTED));

@@ -23,7 +23,7 @@ public final class PluginFiles {
   private static final String GITLAB = "gl-code-quality-report.json";
 
   /** The prefixes that identify reports, with whitespace removed. */
-  private static final List<String> BEGINNINGS = List.of(
+  private static final List<String> REPORT_PREFIXES = List.of(
       "{\"apiVersion\":\"kafka-k3s/lint/",
       "{\"apiVersion\":\"kafka-k3s/rehearsal/",
       "{\"$schema\":\"https://docs.oasis-open.org/sarif/");
@@ -33,7 +33,7 @@ public final class PluginFiles {
   private PluginFiles() {}
 
   /** Returns whether a directory belongs to a running or stopped local cluster. */
-  static boolean isRun(Path directory) {
+  static boolean isLocalClusterDirectory(Path directory) {
     return Files.isRegularFile(directory.resolve(RUN_MARK), LinkOption.NOFOLLOW_LINKS);
   }
 
@@ -46,7 +46,7 @@ public final class PluginFiles {
     try (InputStream in = Files.newInputStream(file)) {
       String head = new String(in.readNBytes(HEAD), StandardCharsets.UTF_8).replaceAll("\\s", "");
       return name.equals(GITLAB) && head.startsWith("[")
-          || BEGINNINGS.stream().anyMatch(head::startsWith);
+          || REPORT_PREFIXES.stream().anyMatch(head::startsWith);
     } catch (IOException e) {
       return false;
     }

@@ -12,7 +12,7 @@ import java.util.Set;
  * such as those for eksctl, kind, k3d, kubeadm, Skaffold and Backstage.
  */
 final class ProgramConfig {
-  private static final Set<String> OF_OBJECTS =
+  private static final Set<String> STANDARD_FIELDS =
       Set.of("apiVersion", "kind", "metadata", "spec", "status", "data");
 
   /** The API group of kafka.yaml, which is reported separately when found among manifests. */
@@ -28,29 +28,29 @@ final class ProgramConfig {
       return false;
     }
     // The API group of a custom resource is a domain name, so it contains a dot.
-    return object.group().indexOf('.') < 0 && !isOwn(object)
-        || hasOwnMetadata(object)
-        || hasOwnFields(object) && (object.name().isEmpty() || !isOwn(object));
+    return object.group().indexOf('.') < 0 && !isKubernetesGroup(object)
+        || hasNonStandardMetadata(object)
+        || hasNonStandardFields(object) && (object.name().isEmpty() || !isKubernetesGroup(object));
   }
 
-  private static boolean isOwn(K8sObject object) {
+  private static boolean isKubernetesGroup(K8sObject object) {
     return ApiGroups.isBuiltIn(object.group()) || object.group().endsWith(".k8s.io");
   }
 
   /**
    * Returns whether an object has non-standard top-level fields. Custom resources use {@code spec}.
    */
-  private static boolean hasOwnFields(K8sObject object) {
+  private static boolean hasNonStandardFields(K8sObject object) {
     return object.node().at("spec") == null
         && object.node().at("data") == null
-        && !OF_OBJECTS.containsAll(object.node().byName().keySet());
+        && !STANDARD_FIELDS.containsAll(object.node().byName().keySet());
   }
 
   /**
    * Returns whether {@code metadata} has a field that is neither a Kubernetes field nor a likely
    * typo of one.
    */
-  private static boolean hasOwnMetadata(K8sObject object) {
+  private static boolean hasNonStandardMetadata(K8sObject object) {
     if (object.node().at("metadata") instanceof YamlMap metadata) {
       Set<String> fields = ApiFields.known()
           .kind("v1", "ConfigMap")

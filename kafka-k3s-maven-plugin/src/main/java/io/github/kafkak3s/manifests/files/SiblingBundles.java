@@ -42,13 +42,13 @@ public final class SiblingBundles {
   private static final int MAX_READ = 500;
 
   /** The maximum number of bundles to search for one object name. */
-  private static final int MAX_ASKED = 100;
+  private static final int MAX_SEARCHED_PER_NAME = 100;
 
   /**
    * The maximum number of objects imported because of their selectors, divided equally among
    * bundles.
    */
-  private static final int MAX_TAKEN = 10_000;
+  private static final int MAX_IMPORTED = 10_000;
 
   private final List<ManifestSource> all = new ArrayList<>();
   private final Map<String, ManifestSource> withPods = new HashMap<>();
@@ -82,13 +82,13 @@ public final class SiblingBundles {
     for (ManifestSource each : all) {
       if (each.mentions("containers")) {
         withPods.put(each.directory(), each);
-        above.addAll(upwards(each.directory()));
+        above.addAll(selfAndAncestors(each.directory()));
       } else {
         withoutPods.add(each);
       }
     }
     for (ManifestSource each : withoutPods) {
-      for (String directory : upwards(each.directory())) {
+      for (String directory : selfAndAncestors(each.directory())) {
         if (above.contains(directory)) {
           parts.computeIfAbsent(directory, key -> new ArrayList<>()).add(each);
           break;
@@ -98,7 +98,7 @@ public final class SiblingBundles {
   }
 
   /** Returns a directory and its ancestors, nearest first. */
-  private static List<String> upwards(String directory) {
+  private static List<String> selfAndAncestors(String directory) {
     List<String> directories = new ArrayList<>(List.of(directory));
     for (String each = directory; !each.isEmpty(); ) {
       each = FileNames.directory(each);
@@ -122,8 +122,8 @@ public final class SiblingBundles {
         }
       }
     }
-    int most = Math.min(100, MAX_TAKEN / withPods.size() + 1);
-    for (String directory : upwards(set.directory())) {
+    int most = Math.min(100, MAX_IMPORTED / withPods.size() + 1);
+    for (String directory : selfAndAncestors(set.directory())) {
       add(partsFor.computeIfAbsent(directory, this::partsFor), set, workloads, most, found);
       if (!directory.equals(set.directory()) && withPods.containsKey(directory)) {
         add(parts(withPods.get(directory)), set, workloads, most, found);
@@ -198,7 +198,7 @@ public final class SiblingBundles {
     List<K8sObject> makers = new ArrayList<>();
     int asked = 0;
     for (ManifestSource each : all) {
-      if (asked < MAX_ASKED
+      if (asked < MAX_SEARCHED_PER_NAME
           && each.mentions(name)
           && (each.mentions(kind) || each.mentions("Generator"))) {
         asked++;
@@ -206,7 +206,7 @@ public final class SiblingBundles {
           K8sObject object = part.object();
           if (object.is(kind) && object.name().equals(name)) {
             found.add(object);
-          } else if (!ApiGroups.isBuiltIn(object.group()) && speaksOf(object, name)) {
+          } else if (!ApiGroups.isBuiltIn(object.group()) && mentionsName(object, name)) {
             makers.add(object);
           }
         }
@@ -215,7 +215,7 @@ public final class SiblingBundles {
     return List.copyOf(found.isEmpty() ? makers : found);
   }
 
-  private static boolean speaksOf(K8sObject object, String name) {
+  private static boolean mentionsName(K8sObject object, String name) {
     return object.node().scalarsAt().stream().anyMatch(text -> text.text().equals(name));
   }
 

@@ -12,7 +12,7 @@ import java.util.Set;
 
 /** Collects the problems found during a Kustomize build and tracks its work budget. */
 final class BuildNotes {
-  final Set<Kustomized.Fault> faults = new LinkedHashSet<>();
+  final Set<Kustomized.Problem> problems = new LinkedHashSet<>();
   final Set<Unresolved> unresolved = new LinkedHashSet<>();
   final Map<Unresolved, String> external = new LinkedHashMap<>();
   final List<K8sObject> unmatchedPatches = new ArrayList<>();
@@ -34,7 +34,7 @@ final class BuildNotes {
   }
 
   void add(Kustomized.Effect effect, YamlNode where, String message, String help) {
-    faults.add(new Kustomized.Fault(effect, where.place(), message, help));
+    problems.add(new Kustomized.Problem(effect, where.place(), message, help));
   }
 
   /** Records an error that makes {@code kubectl kustomize} fail. */
@@ -43,7 +43,7 @@ final class BuildNotes {
   }
 
   /** Records an unsupported construct and marks the resources that it may change as unresolved. */
-  void leave(List<BuiltResource> resources, YamlNode where, String what) {
+  void markUnresolved(List<BuiltResource> resources, YamlNode where, String what) {
     Unresolved gap = new Unresolved(where.place(), what);
     resources.forEach(resource -> resource.gap = gap);
     unresolved.add(gap);

@@ -44,7 +44,7 @@ final class BuiltResource {
   boolean isUnknown;
 
   /** Whether strings keep their original quoting. A JSON patch removes unnecessary quotes. */
-  boolean hasItsQuotes = true;
+  boolean keepsOriginalQuotes = true;
 
   private K8sObject object;
 
@@ -57,7 +57,7 @@ final class BuiltResource {
     return object;
   }
 
-  void become(YamlNode node) {
+  void replaceWith(YamlNode node) {
     if (node != object.node() && node instanceof YamlMap map) {
       object = object.changed(map);
     }
@@ -67,12 +67,12 @@ final class BuiltResource {
    * Saves the current name and namespace, so that patches and references still match after a
    * rename.
    */
-  void remember() {
+  void rememberIdentity() {
     before.add(object);
   }
 
   /** Returns whether the object matches a predicate under its current or any earlier name. */
-  boolean wasEver(Predicate<K8sObject> test) {
+  boolean matchesAnyIdentity(Predicate<K8sObject> test) {
     return test.test(object) || before.stream().anyMatch(test);
   }
 

@@ -64,7 +64,7 @@ record FieldSpecs(List<YamlNode> specs) {
         boolean isCreated = key != null
             && spec.textAt("create").equals("true")
             && path.size() < YamlLimits.LANGUAGE.depth();
-        resource.become(change(resource.object().node(), path, isCreated, key, edit));
+        resource.replaceWith(change(resource.object().node(), path, isCreated, key, edit));
       }
     }
   }

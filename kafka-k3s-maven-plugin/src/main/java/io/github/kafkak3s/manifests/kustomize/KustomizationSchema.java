@@ -87,7 +87,7 @@ record KustomizationSchema(BuildNotes notes, boolean isStrict) {
     }
     String wanted = type instanceof YamlScalar word ? TYPES.get(word.text()) : type.kind();
     String found = value instanceof YamlScalar scalar
-        ? ScalarTypes.retyped(scalar).orElse("a string").replace("date", "string")
+        ? ScalarTypes.implicitType(scalar).orElse("a string").replace("date", "string")
         : value.kind();
     if (!found.equals(wanted)) {
       invalid(

@@ -92,7 +92,7 @@ public final class KustomizeBuild {
       if (!built.contains(root)) {
         Set<K8sObject> before = Set.copyOf(taken);
         Layer layer = new Layer(notes);
-        layer.isOpen = root.is("Component");
+        layer.isIncomplete = root.is("Component");
         accumulate(root, layer);
         finish(layer);
         layer.resources.removeIf(each -> before.contains(each.object().written()));
@@ -134,7 +134,7 @@ public final class KustomizeBuild {
             unknown,
             unlisted,
             notes.unmatchedPatches,
-            List.copyOf(notes.faults)));
+            List.copyOf(notes.problems)));
   }
 
   private void accumulate(K8sObject kustomization, Layer layer) {
@@ -155,7 +155,7 @@ public final class KustomizeBuild {
       generate(fields, directory, layer);
       fields.itemsAt("components").forEach(path -> add(directory, (YamlScalar) path, true, layer));
       new KustomizeFields(layer, files, kustomization).apply();
-      noteOthers(fields, directory, layer);
+      markUnsupportedFields(fields, directory, layer);
     }
     open.remove(kustomization);
   }
@@ -173,7 +173,7 @@ public final class KustomizeBuild {
       if (!objects.containsKey(name) && files.ignored().contains(name)) {
         layer.addExternal(path, ListedFiles.remote(path), name.contains("secret") ? "Secret" : "");
       }
-      layer.isOpen |= files.documents().getOrDefault(name, List.of()).isEmpty();
+      layer.isIncomplete |= files.documents().getOrDefault(name, List.of()).isEmpty();
       for (K8sObject object : objects.getOrDefault(name, List.of())) {
         if (notes.spend(1)) {
           taken.add(object);
@@ -188,7 +188,7 @@ public final class KustomizeBuild {
                   ? ", which is not a directory with a kustomization.yaml"
                   : " in a cycle"),
           other == null ? "add the directory, or remove the line" : "remove the line");
-      layer.isOpen = true;
+      layer.isIncomplete = true;
     } else if (open.size() >= MAX_DEPTH || !notes.spend(COST)) {
       // Limit exponential growth: ten levels that each include the next twice yield 1,024 copies.
       layer.addExternal(path, "so many nested kustomizations", "");
@@ -219,7 +219,8 @@ public final class KustomizeBuild {
     for (YamlNode spec : KustomizeFiles.items(
         configuration, "namePrefix", "nameSuffix", "commonLabels", "commonAnnotations")) {
       if (spec.at("kind") != null && spec.textAt("path").matches("metadata/\\w+")) {
-        notes.leave(layer.resources, spec, "which kinds the configuration leaves unchanged");
+        notes.markUnresolved(
+            layer.resources, spec, "which kinds the configuration leaves unchanged");
       }
     }
   }
@@ -272,12 +273,12 @@ public final class KustomizeBuild {
    * Marks custom resources as unresolved if {@code crds}, {@code openapi} or {@code buildMetadata}
    * is set. The first two change how Kustomize transforms them; the last adds annotations.
    */
-  private void noteOthers(YamlMap fields, String directory, Layer layer) {
+  private void markUnsupportedFields(YamlMap fields, String directory, Layer layer) {
     fields.itemsAt("crds").forEach(path -> files.documents(layer, directory, path, false));
     for (String field : List.of("crds", "openapi", "buildMetadata")) {
       fields
           .get(field)
-          .ifPresent(value -> notes.leave(
+          .ifPresent(value -> notes.markUnresolved(
               layer.find(object -> !ApiGroups.isBuiltIn(object.group())),
               value,
               "what the kustomization changes with " + field));
@@ -286,8 +287,8 @@ public final class KustomizeBuild {
 
   private void finish(Layer layer) {
     rejectDuplicates(layer);
-    UnaryOperator<YamlNode> quoted =
-        value -> value instanceof YamlScalar text && ScalarTypes.retyped(text).isPresent()
+    UnaryOperator<YamlNode> quoted = value ->
+        value instanceof YamlScalar text && ScalarTypes.implicitType(text).isPresent()
             ? text.with(text.text())
             : value;
     for (BuiltResource resource : layer.resources) {
@@ -303,12 +304,12 @@ public final class KustomizeBuild {
         }
       }
       // Kustomize parses YAML 1.2, so yes and off are strings and are quoted in the output.
-      resource.become(YamlEdits.words(resource.object().node(), quoted));
+      resource.replaceWith(YamlEdits.eachLegacyBoolean(resource.object().node(), quoted));
       // Kustomize rewrites every top-level annotation as a string.
-      resource.become(YamlEdits.change(
+      resource.replaceWith(YamlEdits.change(
           resource.object().node(), map -> YamlEdits.each(map, quoted), "metadata", "annotations"));
     }
-    new KustomizeNames(layer).follow();
+    new KustomizeNames(layer).updateReferences();
     if (!layer.vars.isEmpty()) {
       KustomizeReplacements.expand(layer);
     }

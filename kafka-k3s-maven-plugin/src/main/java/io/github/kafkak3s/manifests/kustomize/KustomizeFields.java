@@ -50,7 +50,7 @@ record KustomizeFields(Layer layer, ListedFiles files, K8sObject kustomization) 
           transformer.accept(entry);
         }
       } catch (IllegalArgumentException e) {
-        layer.notes.leave(layer.resources, entry, "which objects the entry selects");
+        layer.notes.markUnresolved(layer.resources, entry, "which objects the entry selects");
       }
     }
   }
@@ -61,13 +61,13 @@ record KustomizeFields(Layer layer, ListedFiles files, K8sObject kustomization) 
         ? YamlEdits.set((YamlMap) subject, key, namespace, "namespace")
         : subject;
     for (BuiltResource resource : layer.resources) {
-      resource.remember();
+      resource.rememberIdentity();
       K8sObject object = resource.object();
       if (!BuiltResource.namespace(object).isEmpty()) {
-        resource.become(YamlEdits.set(object.node(), key, namespace, "metadata", "namespace"));
+        resource.replaceWith(YamlEdits.set(object.node(), key, namespace, "metadata", "namespace"));
       }
       if (object.is("RoleBinding") || object.is("ClusterRoleBinding")) {
-        resource.become(YamlEdits.change(
+        resource.replaceWith(YamlEdits.change(
             resource.object().node(), list -> YamlEdits.each(list, ofDefault), "subjects"));
       }
       specs.change(resource, key, old -> namespace);
@@ -78,7 +78,7 @@ record KustomizeFields(Layer layer, ListedFiles files, K8sObject kustomization) 
     FieldSpecs specs = FieldSpecs.of(layer, field);
     for (BuiltResource resource : layer.resources) {
       if (!KEEP_THEIR_NAME.contains(resource.object().kind())) {
-        resource.remember();
+        resource.rememberIdentity();
         resource.affixes.merge(field, "/" + prefix + suffix, String::concat);
         specs.change(resource, null, YamlEdits.text(name -> prefix + name + suffix));
       }
@@ -115,7 +115,7 @@ record KustomizeFields(Layer layer, ListedFiles files, K8sObject kustomization) 
     List<BuiltResource> found = layer.find(object -> object.name().equals(name)
         && specs.specs().stream().anyMatch(spec -> FieldSpecs.isFor(spec, object)));
     if (found.isEmpty()) {
-      layer.lacks(
+      layer.reportNoMatch(
           Effect.REJECTED,
           entry,
           "the kustomization sets replicas of %s, which it does not contain".formatted(name),
@@ -153,13 +153,13 @@ record KustomizeFields(Layer layer, ListedFiles files, K8sObject kustomization) 
         written.isPresent() ? layer.resources : List.<BuiltResource>of()) {
       YamlScalar key = written.get().key();
       if (!resource.object().is("CustomResourceDefinition")) {
-        resource.become(containers(resource.object().node(), key, edit));
+        resource.replaceWith(containers(resource.object().node(), key, edit));
       }
       specs.change(resource, key, edit);
     }
     boolean isShared = kustomization.is("Component");
     if (written.isPresent() && found.isEmpty() && name.contains("kafka") && !isShared) {
-      layer.lacks(
+      layer.reportNoMatch(
           Effect.IGNORED,
           entry,
           "the kustomization changes the image %s, which no container has".formatted(name),
@@ -220,9 +220,9 @@ record KustomizeFields(Layer layer, ListedFiles files, K8sObject kustomization) 
         case "AnnotationsTransformer" -> add(each.at("annotations"), specs);
         case "PatchTransformer" -> patches.apply(each);
         default -> {
-          layer.notes.leave(
+          layer.notes.markUnresolved(
               layer.resources, path, "what the kustomization changes with transformers");
-          layer.isOpen = true;
+          layer.isIncomplete = true;
         }
       }
     }

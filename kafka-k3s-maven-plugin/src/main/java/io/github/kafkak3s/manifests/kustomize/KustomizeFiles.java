@@ -16,8 +16,8 @@ import java.util.Set;
  *     and configurations
  * @param data the generator inputs, whose content becomes a ConfigMap or Secret
  */
-public record KustomizeFiles(Set<String> taken, Set<String> helping, Set<String> data) {
-  private static final List<String> HELPING = List.of(
+public record KustomizeFiles(Set<String> included, Set<String> auxiliary, Set<String> data) {
+  private static final List<String> AUXILIARY_FIELDS = List.of(
       "configurations",
       "crds",
       "generators",
@@ -35,21 +35,21 @@ public record KustomizeFiles(Set<String> taken, Set<String> helping, Set<String>
     KustomizeFiles files =
         new KustomizeFiles(new LinkedHashSet<>(), new LinkedHashSet<>(), new LinkedHashSet<>());
     for (YamlNode path : items(fields, "resources", "bases", "components")) {
-      add(directory, path, files.taken);
+      add(directory, path, files.included);
     }
-    for (YamlNode path : items(fields, HELPING.toArray(String[]::new))) {
-      add(directory, path, files.helping);
+    for (YamlNode path : items(fields, AUXILIARY_FIELDS.toArray(String[]::new))) {
+      add(directory, path, files.auxiliary);
     }
     for (YamlNode entry : items(fields, "patches", "patchesJson6902", "replacements")) {
-      add(directory, entry.at("path"), files.helping);
+      add(directory, entry.at("path"), files.auxiliary);
     }
-    add(directory, fields.at("openapi", "path"), files.helping);
+    add(directory, fields.at("openapi", "path"), files.auxiliary);
     for (YamlNode generator : items(fields, "configMapGenerator", "secretGenerator")) {
       for (YamlNode source : items(generator, "files", "envs", "env")) {
         add(directory, withoutKey((YamlScalar) source), files.data);
       }
     }
-    files.helping.removeAll(files.taken);
+    files.auxiliary.removeAll(files.included);
     return files;
   }
 

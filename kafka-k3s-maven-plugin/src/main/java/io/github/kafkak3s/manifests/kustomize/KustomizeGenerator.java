@@ -104,7 +104,7 @@ final class KustomizeGenerator {
     if (file.isPresent()
         && (isSecret && files.ignored().contains(file.get())
             || !layer.notes.spend(files.bytes(file.get()).length))) {
-      layer.notes.leave(List.of(), path, "the content of " + path.text());
+      layer.notes.markUnresolved(List.of(), path, "the content of " + path.text());
       file = Optional.empty();
     }
     isUnknown |= file.isEmpty();
@@ -180,7 +180,7 @@ final class KustomizeGenerator {
     if (found.isEmpty()) {
       layer.resources.add(resource);
       if (!isNew) {
-        layer.lacks(
+        layer.reportNoMatch(
             Effect.REJECTED,
             entry.at("behavior"),
             "the kustomization contains no %s to %s".formatted(object.displayName(), behavior),
@@ -208,7 +208,7 @@ final class KustomizeGenerator {
             : YamlEdits.joined(old.at("metadata", field), own);
         metadata = set(metadata.without(field), value, field);
       }
-      resource.become(set(node, metadata, "metadata"));
+      resource.replaceWith(set(node, metadata, "metadata"));
     }
   }
 
@@ -231,8 +231,8 @@ final class KustomizeGenerator {
       int at = "013ae".indexOf(hash[i]);
       hash[i] = at < 0 ? hash[i] : "ghkmt".charAt(at);
     }
-    resource.remember();
-    resource.become(YamlEdits.change(
+    resource.rememberIdentity();
+    resource.replaceWith(YamlEdits.change(
         object.node(), YamlEdits.text(old -> old + "-" + new String(hash)), "metadata", "name"));
   }
 

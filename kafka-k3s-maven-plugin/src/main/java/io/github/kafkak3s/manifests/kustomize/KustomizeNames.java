@@ -31,14 +31,14 @@ final class KustomizeNames {
     }
   }
 
-  void follow() {
+  void updateReferences() {
     if (byEarlierName.isEmpty()) {
       return;
     }
     for (YamlNode kind : FieldSpecs.of(layer, "nameReference").specs()) {
       FieldSpecs specs = new FieldSpecs(kind.itemsAt("fieldSpecs"));
       for (BuiltResource referrer : layer.resources) {
-        UnaryOperator<YamlNode> edit = reference -> followed(referrer, kind, reference);
+        UnaryOperator<YamlNode> edit = reference -> updatedReference(referrer, kind, reference);
         specs.change(
             referrer,
             null,
@@ -51,7 +51,7 @@ final class KustomizeNames {
    * Returns a reference updated to the target's current name. The reference is a name, or a map
    * with name and namespace.
    */
-  private YamlNode followed(BuiltResource referrer, YamlNode kind, YamlNode reference) {
+  private YamlNode updatedReference(BuiltResource referrer, YamlNode kind, YamlNode reference) {
     String name = reference instanceof YamlMap ? reference.textAt("name") : reference.textAt();
     Set<BuiltResource> named = byEarlierName.getOrDefault(name, Set.of());
     if (!layer.notes.spend(named.size())) {
@@ -59,8 +59,8 @@ final class KustomizeNames {
       return reference;
     }
     List<BuiltResource> found = named.stream()
-        .filter(each -> each.wasEver(old -> FieldSpecs.isFor(kind, old)))
-        .filter(each -> isReached(referrer.object(), reference, each))
+        .filter(each -> each.matchesAnyIdentity(old -> FieldSpecs.isFor(kind, old)))
+        .filter(each -> mayReferTo(referrer.object(), reference, each))
         .toList();
     for (boolean isExact : List.of(false, true)) {
       if (found.size() > 1) {
@@ -92,7 +92,7 @@ final class KustomizeNames {
    * Returns whether a reference may point to the target, based on namespaces and the
    * {@code roleRef} kind.
    */
-  private static boolean isReached(K8sObject referrer, YamlNode reference, BuiltResource target) {
+  private static boolean mayReferTo(K8sObject referrer, YamlNode reference, BuiltResource target) {
     K8sObject object = target.object();
     String own = BuiltResource.namespace(referrer);
     String other = BuiltResource.namespace(object);

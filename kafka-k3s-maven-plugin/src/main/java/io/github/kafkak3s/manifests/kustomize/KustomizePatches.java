@@ -77,7 +77,7 @@ record KustomizePatches(Layer layer, ListedFiles files, String directory, boolea
         layer.notes.reject(
             entry, "the JSON patch has no target or no operation", "add what is missing");
       } else if (part.textAt("kind").endsWith("List")) {
-        layer.notes.leave(layer.resources, entry, "a list of patches");
+        layer.notes.markUnresolved(layer.resources, entry, "a list of patches");
       } else if (part.textAt("kind").isEmpty()
           || part.textAt("metadata", "name").isEmpty()) {
         layer.notes.reject(part, "the patch has no kind or no metadata.name", NAME_IT);
@@ -111,7 +111,7 @@ record KustomizePatches(Layer layer, ListedFiles files, String directory, boolea
             namespace.isEmpty() ? "without namespace" : "in the namespace " + namespace);
     if (found.isEmpty()) {
       layer.notes.unmatchedPatches.add(patch);
-      layer.lacks(Effect.REJECTED, patch.node(), what + "does not contain", NAME_IT);
+      layer.reportNoMatch(Effect.REJECTED, patch.node(), what + "does not contain", NAME_IT);
     } else if (found.size() > 1) {
       layer.notes.reject(patch.node(), what + "contains several times", "add a target");
     }
@@ -127,7 +127,7 @@ record KustomizePatches(Layer layer, ListedFiles files, String directory, boolea
     List<BuiltResource> selected =
         layer.resources.stream().filter(target::isPatched).toList();
     if (selected.isEmpty() && !isShared) {
-      layer.lacks(
+      layer.reportNoMatch(
           Effect.IGNORED,
           target.target(),
           "the target of the patch selects no object: " + target,
@@ -138,7 +138,7 @@ record KustomizePatches(Layer layer, ListedFiles files, String directory, boolea
 
   private void patch(BuiltResource resource, YamlList operations, YamlNode entry) {
     if (!isJson6902(entry)) {
-      resource.remember();
+      resource.rememberIdentity();
     }
     YamlMap node = resource.object().node();
     // Kustomize stores previous names in annotations, so the annotations map exists for the patch.
@@ -157,7 +157,7 @@ record KustomizePatches(Layer layer, ListedFiles files, String directory, boolea
         // Charge copy and move operations for the whole object.
         YamlNode touched = operation.at("from") == null ? operation : result;
         if (!layer.notes.spend(touched.scalarsAt().size())) {
-          layer.notes.leave(List.of(resource), operations, "so many patches");
+          layer.notes.markUnresolved(List.of(resource), operations, "so many patches");
           return;
         }
         result = JsonPatch.apply(result, strict(operation, result));
@@ -176,12 +176,12 @@ record KustomizePatches(Layer layer, ListedFiles files, String directory, boolea
         return;
       }
       if (!(result instanceof YamlMap)) {
-        layer.notes.leave(List.of(resource), operation, "a patch of the whole object");
+        layer.notes.markUnresolved(List.of(resource), operation, "a patch of the whole object");
         return;
       }
     }
-    resource.become(result);
-    resource.hasItsQuotes = false;
+    resource.replaceWith(result);
+    resource.keepsOriginalQuotes = false;
   }
 
   /**
@@ -204,7 +204,7 @@ record KustomizePatches(Layer layer, ListedFiles files, String directory, boolea
         : path.substring(last);
     YamlNode whole = operation instanceof YamlMap map && map.at("value") == null
         ? map.with(map.emptyText().with("value"), map.emptyText().plain(""))
-        : YamlEdits.words(
+        : YamlEdits.eachLegacyBoolean(
             operation, word -> word.emptyText().plain("" + word.textAt().matches("(?i)y|yes|on")));
     return YamlEdits.change(
         YamlEdits.change(whole, YamlEdits.text(old -> path.substring(0, last) + end), "path"),
@@ -218,7 +218,7 @@ record KustomizePatches(Layer layer, ListedFiles files, String directory, boolea
    */
   private void merge(BuiltResource resource, K8sObject patch, YamlNode entry) {
     if (!layer.notes.spend(patch.node().scalarsAt().size())) {
-      layer.notes.leave(List.of(resource), entry, "so many patches");
+      layer.notes.markUnresolved(List.of(resource), entry, "so many patches");
       return;
     }
     K8sObject old = resource.object();
@@ -229,7 +229,7 @@ record KustomizePatches(Layer layer, ListedFiles files, String directory, boolea
       return;
     }
     if (entry.at("options") != null) {
-      resource.remember();
+      resource.rememberIdentity();
     }
     merged = kept(merged, old.node(), "apiVersion");
     if (!entry.textAt("options", "allowKindChange").equals("true")) {
@@ -237,7 +237,7 @@ record KustomizePatches(Layer layer, ListedFiles files, String directory, boolea
     }
     boolean isRenamed = entry.textAt("options", "allowNameChange").equals("true");
     YamlNode named = old.node().at("metadata");
-    resource.become(YamlEdits.change(
+    resource.replaceWith(YamlEdits.change(
         merged,
         metadata -> kept(isRenamed ? metadata : kept(metadata, named, "name"), named, "namespace"),
         "metadata"));

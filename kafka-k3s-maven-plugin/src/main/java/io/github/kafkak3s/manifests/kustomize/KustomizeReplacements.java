@@ -118,7 +118,7 @@ record KustomizeReplacements(Layer layer, ListedFiles files, String directory) {
     KustomizeTarget target = new KustomizeTarget(source);
     List<BuiltResource> found = layer.find(target::isNamed);
     if (found.size() != 1) {
-      layer.lacks(
+      layer.reportNoMatch(
           Effect.REJECTED,
           source,
           "the source selects %s objects, not one: %s".formatted(found.size(), target),
@@ -161,7 +161,7 @@ record KustomizeReplacements(Layer layer, ListedFiles files, String directory) {
           layer.spend(target, 4) ? selected(select, target.itemsAt("reject")) : List.of();
       List<YamlNode> paths = target.itemsAt("fieldPaths");
       if (value.isEmpty()) {
-        layer.notes.leave(selected, entry, "the value of a replacement");
+        layer.notes.markUnresolved(selected, entry, "the value of a replacement");
       }
       for (BuiltResource resource : value.isEmpty() ? List.<BuiltResource>of() : selected) {
         for (YamlNode path : paths.isEmpty() ? List.of(target.emptyText()) : paths) {
@@ -180,7 +180,7 @@ record KustomizeReplacements(Layer layer, ListedFiles files, String directory) {
         KustomizeTarget reject = new KustomizeTarget(map);
         int ofId =
             map.without("labelSelector").without("annotationSelector").entries().size();
-        selected.removeIf(resource -> ofId > 0 && resource.wasEver(reject::isNamed)
+        selected.removeIf(resource -> ofId > 0 && resource.matchesAnyIdentity(reject::isNamed)
             || ofId < map.entries().size() && reject.isLabelled(resource.object()));
       }
     }
@@ -254,7 +254,7 @@ record KustomizeReplacements(Layer layer, ListedFiles files, String directory) {
       // Copying an object into itself doubles its size each time, so charge for the size.
       int size = value instanceof YamlScalar ? value.textAt().length() : JsonPatch.size(changed);
       if (layer.notes.spend(found.size() * (size / 10L + 1))) {
-        resource.become(changed);
+        resource.replaceWith(changed);
       } else {
         layer.spend(target, 1);
       }
@@ -270,7 +270,7 @@ record KustomizeReplacements(Layer layer, ListedFiles files, String directory) {
   private static boolean fits(YamlScalar old, YamlScalar path, String text) {
     return path.text().startsWith("metadata.annotations")
         || old.isNull() == old.plain(text).isNull()
-            && ScalarTypes.retyped(old).equals(ScalarTypes.retyped(old.plain(text)));
+            && ScalarTypes.implicitType(old).equals(ScalarTypes.implicitType(old.plain(text)));
   }
 
   /** Registers an entry of {@code vars}. Its value is read at the end of the build. */
@@ -278,7 +278,7 @@ record KustomizeReplacements(Layer layer, ListedFiles files, String directory) {
     source(entry.at("objref") == null ? entry : entry.at("objref"))
         .ifPresentOrElse(
             source -> layer.addVar(entry, source),
-            () -> layer.notes.leave(layer.resources, entry, "the value of a variable"));
+            () -> layer.notes.markUnresolved(layer.resources, entry, "the value of a variable"));
   }
 
   /** Replaces {@code $(NAME)} with the values of {@code vars}, and {@code $$} with {@code $}. */
@@ -289,7 +289,7 @@ record KustomizeReplacements(Layer layer, ListedFiles files, String directory) {
         .filter(YamlScalar.class::isInstance)
         .ifPresentOrElse(
             value -> values.put(entry.textAt("name"), value),
-            () -> layer.notes.leave(layer.resources, entry, "the value of a variable")));
+            () -> layer.notes.markUnresolved(layer.resources, entry, "the value of a variable")));
     UnaryOperator<YamlNode> edit = old -> {
       Matcher uses = VARIABLE.matcher(old.textAt());
       if (uses.matches()

@@ -27,7 +27,7 @@ public record Kustomized(
     List<K8sObject> unknown,
     List<K8sObject> unlisted,
     List<K8sObject> unmatchedPatches,
-    List<Fault> faults) {
+    List<Problem> problems) {
   public static final Kustomized NOTHING = new Kustomized(
       Set.of(), Map.of(), List.of(), Map.of(), List.of(), List.of(), List.of(), List.of());
 
@@ -46,5 +46,5 @@ public record Kustomized(
   }
 
   /** A problem in a kustomization. */
-  public record Fault(Effect effect, Place place, String message, String help) {}
+  public record Problem(Effect effect, Place place, String message, String help) {}
 }

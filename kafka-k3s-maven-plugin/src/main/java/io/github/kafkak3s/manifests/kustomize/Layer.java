@@ -25,7 +25,7 @@ final class Layer {
   final Map<YamlNode, BuiltResource> vars = new LinkedHashMap<>();
 
   /** Whether objects may be missing because a listed resource could not be read. */
-  boolean isOpen;
+  boolean isIncomplete;
 
   Layer(BuildNotes notes) {
     this.notes = notes;
@@ -35,7 +35,7 @@ final class Layer {
     resources.addAll(base.resources);
     configurations.addAll(base.configurations);
     base.vars.forEach(this::addVar);
-    isOpen |= base.isOpen;
+    isIncomplete |= base.isIncomplete;
   }
 
   void addVar(YamlNode entry, BuiltResource source) {
@@ -48,21 +48,23 @@ final class Layer {
 
   /** Records a source of objects that cannot be read. An empty {@code kind} means any kind. */
   void addExternal(YamlNode where, String what, String kind) {
-    notes.leave(List.of(), where, what);
+    notes.markUnresolved(List.of(), where, what);
     notes.external.put(new Unresolved(where.place(), what), kind);
-    isOpen = true;
+    isIncomplete = true;
   }
 
   /** Reports that an entry matches no object, unless the layer is incomplete. */
-  void lacks(Kustomized.Effect effect, YamlNode where, String message, String help) {
-    if (!isOpen) {
+  void reportNoMatch(Kustomized.Effect effect, YamlNode where, String message, String help) {
+    if (!isIncomplete) {
       notes.add(effect, where, message, help);
     }
   }
 
   /** Returns the objects that match a predicate under their current or any earlier name. */
   List<BuiltResource> find(Predicate<K8sObject> test) {
-    return resources.stream().filter(resource -> resource.wasEver(test)).toList();
+    return resources.stream()
+        .filter(resource -> resource.matchesAnyIdentity(test))
+        .toList();
   }
 
   /**
@@ -72,7 +74,7 @@ final class Layer {
   boolean spend(YamlNode entry, long each) {
     boolean isLeft = notes.spend(each * resources.size());
     if (!isLeft && resources.stream().anyMatch(resource -> resource.gap == null)) {
-      notes.leave(resources, entry, "so many changes");
+      notes.markUnresolved(resources, entry, "so many changes");
     }
     return isLeft;
   }

@@ -38,7 +38,7 @@ public record ListedFiles(
   private static List<YamlNode> parsed(Layer layer, YamlScalar scalar) {
     int line = scalar.placeOfLine(1).line();
     if (line > LAST_INLINE_LINE || !layer.notes.spend(line / 10)) {
-      layer.notes.leave(layer.resources, scalar, "so many inline patches");
+      layer.notes.markUnresolved(layer.resources, scalar, "so many inline patches");
       return List.of();
     }
     int column = scalar.placeOfLine(1).column();
@@ -79,7 +79,7 @@ public record ListedFiles(
     String lists = "the kustomization lists " + Texts.shown(path.text()) + ", which ";
     boolean isThere = texts.containsKey(name) || data.containsKey(name);
     if (KustomizeFiles.isRemote(path.text())) {
-      layer.notes.leave(List.of(), path, remote(path));
+      layer.notes.markUnresolved(List.of(), path, remote(path));
     } else if (!FileNames.isBelow(directory, name)) {
       layer.notes.reject(
           path,

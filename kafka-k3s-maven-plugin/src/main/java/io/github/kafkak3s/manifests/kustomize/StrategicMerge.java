@@ -63,7 +63,8 @@ record StrategicMerge(BuiltResource resource, BuildNotes notes) {
       return node;
     }
     Map<String, YamlNode> items = new LinkedHashMap<>();
-    node.itemsAt().forEach(item -> items.put(id(item, key) + second(item), distinct("", item)));
+    node.itemsAt()
+        .forEach(item -> items.put(id(item, key) + secondaryKey(item), distinct("", item)));
     return ((YamlList) node).with(List.copyOf(items.values()));
   }
 
@@ -75,7 +76,8 @@ record StrategicMerge(BuiltResource resource, BuildNotes notes) {
     List<YamlNode> without =
         items.stream().filter(item -> id(item, key).isEmpty()).toList();
     for (YamlNode item : without) {
-      notes.leave(List.of(resource), item, "a merge of " + field + " with an item without " + key);
+      notes.markUnresolved(
+          List.of(resource), item, "a merge of " + field + " with an item without " + key);
     }
     return without.isEmpty();
   }
@@ -85,7 +87,7 @@ record StrategicMerge(BuiltResource resource, BuildNotes notes) {
   }
 
   /** Returns the secondary merge key, which ports and topology spread constraints have. */
-  private static String second(YamlNode item) {
+  private static String secondaryKey(YamlNode item) {
     return item.textAt("protocol") + item.textAt("whenUnsatisfiable");
   }
 
@@ -119,7 +121,8 @@ record StrategicMerge(BuiltResource resource, BuildNotes notes) {
     // The new value inherits the old value's quotes: patching "3" with 1 yields a string.
     boolean isQuoted = base instanceof YamlScalar old
         && !old.isPlain()
-        && (resource.hasItsQuotes || ScalarTypes.retyped(old.plain(old.text())).isPresent());
+        && (resource.keepsOriginalQuotes
+            || ScalarTypes.implicitType(old.plain(old.text())).isPresent());
     return isQuoted && patch instanceof YamlScalar value && value.isPlain()
         ? value.with(value.text())
         : patch;
@@ -158,14 +161,14 @@ record StrategicMerge(BuiltResource resource, BuildNotes notes) {
    */
   private List<YamlNode> merge(String key, List<YamlNode> base, List<YamlNode> patch) {
     boolean isInPlace = Stream.concat(base.stream(), patch.stream())
-        .anyMatch(item -> !second(item).isEmpty());
+        .anyMatch(item -> !secondaryKey(item).isEmpty());
     Map<String, YamlNode> old = new LinkedHashMap<>();
-    base.forEach(item -> old.put(id(item, key) + second(item), item));
+    base.forEach(item -> old.put(id(item, key) + secondaryKey(item), item));
     Set<String> seconds = new HashSet<>();
-    base.forEach(item -> seconds.add(id(item, key) + "/" + second(item).isEmpty()));
+    base.forEach(item -> seconds.add(id(item, key) + "/" + secondaryKey(item).isEmpty()));
     Map<String, YamlNode> merged = new LinkedHashMap<>();
     for (YamlNode item : patch) {
-      String id = id(item, key) + second(item);
+      String id = id(item, key) + secondaryKey(item);
       boolean isOld = old.containsKey(id);
       if (isOld && item instanceof YamlMap map && isReplacing(map)) {
         notes.add(
@@ -174,7 +177,8 @@ record StrategicMerge(BuiltResource resource, BuildNotes notes) {
             "$patch: replace does not replace an item of a list",
             "remove it, and set the fields that must go to null");
         (isInPlace ? old : merged).put(id, old.get(id));
-      } else if (isOld || !seconds.contains(id(item, key) + "/" + !second(item).isEmpty())) {
+      } else if (isOld
+          || !seconds.contains(id(item, key) + "/" + !secondaryKey(item).isEmpty())) {
         YamlNode value = merge("", isInPlace ? old.get(id) : old.remove(id), item);
         boolean isOfPatch = value instanceof YamlMap map
             && map.entries().stream().allMatch(entry -> isIn(entry, (YamlMap) item));

@@ -57,13 +57,14 @@ final class YamlEdits {
   /**
    * Applies an edit to every scalar that only YAML 1.1 treats as a boolean, such as {@code yes}.
    */
-  static YamlNode words(YamlNode node, UnaryOperator<YamlNode> edit) {
+  static YamlNode eachLegacyBoolean(YamlNode node, UnaryOperator<YamlNode> edit) {
     if (node instanceof YamlScalar word) {
-      return word.text().length() < 4 && ScalarTypes.retyped(word).orElse("").equals("a boolean")
+      return word.text().length() < 4
+              && ScalarTypes.implicitType(word).orElse("").equals("a boolean")
           ? edit.apply(word)
           : word;
     }
-    return each(node, value -> words(value, edit));
+    return each(node, value -> eachLegacyBoolean(value, edit));
   }
 
   /** Returns an edit that changes only the text of a scalar. */

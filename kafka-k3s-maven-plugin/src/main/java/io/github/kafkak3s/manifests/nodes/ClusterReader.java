@@ -72,7 +72,7 @@ public final class ClusterReader {
       return group;
     }
 
-    boolean isOneWith(Group other) {
+    boolean isSameCluster(Group other) {
       if (!K8sObject.maybeSameNamespace(namespace, other.namespace)) {
         return false;
       }
@@ -95,7 +95,7 @@ public final class ClusterReader {
      * Returns whether this group's quorum hosts may be misspelt names of the given controllers, or
      * neither group configures a quorum.
      */
-    boolean mayMean(Group controllers) {
+    boolean mayReferTo(Group controllers) {
       if (!K8sObject.maybeSameNamespace(namespace, controllers.namespace)
           || !label.isEmpty() && !controllers.label.isEmpty() && !label.equals(controllers.label)) {
         return false;
@@ -106,7 +106,7 @@ public final class ClusterReader {
       return hosts.stream()
           .anyMatch(host -> host.host().indexOf('.') < 0
               || host.kind() == ResolvedHost.Kind.NO_SERVICE
-              || host.means(controllers.nodes.get(0).workload()));
+              || host.refersTo(controllers.nodes.get(0).workload()));
     }
 
     void add(Group other) {
@@ -127,7 +127,7 @@ public final class ClusterReader {
       join(Group.of(of, dns), groups);
     }
     joinBrokers(groups);
-    joinHomeless(groups);
+    joinGroupsWithoutQuorum(groups);
     List<KafkaCluster> clusters = new ArrayList<>();
     for (Group group : groups) {
       clusters.add(cluster(group));
@@ -138,7 +138,7 @@ public final class ClusterReader {
   private static void join(Group group, List<Group> groups) {
     Group home = null;
     for (Group other : List.copyOf(groups)) {
-      if (other.isOneWith(group)) {
+      if (other.isSameCluster(group)) {
         if (home == null) {
           home = other;
           home.add(group);
@@ -166,7 +166,7 @@ public final class ClusterReader {
     }
     if (brokers.size() == 1
         && controllers.size() == 1
-        && brokers.get(0).mayMean(controllers.get(0))) {
+        && brokers.get(0).mayReferTo(controllers.get(0))) {
       Group home = groups.indexOf(brokers.get(0)) < groups.indexOf(controllers.get(0))
           ? brokers.get(0)
           : controllers.get(0);
@@ -176,7 +176,7 @@ public final class ClusterReader {
     }
   }
 
-  private static void joinHomeless(List<Group> groups) {
+  private static void joinGroupsWithoutQuorum(List<Group> groups) {
     for (Group group : List.copyOf(groups)) {
       if (!group.members().isEmpty() || !group.label().isEmpty()) {
         continue;

@@ -66,7 +66,7 @@ final class ConfigSources {
         if (isMeant && !node.image().isKnown()) {
           addGuessedVariables(options);
         }
-        options.incomplete();
+        options.markIncomplete();
         if (node.main().kind() == ProcessLaunch.Kind.OTHER) {
           cannotFollow("how this command starts Kafka");
         }
@@ -117,7 +117,7 @@ final class ConfigSources {
 
   private void byCommand(OptionsBuilder options) {
     if (!addFile(options)) {
-      options.incomplete();
+      options.markIncomplete();
       cannotFollow(node.readPath()
           .map(path -> "the file " + path + ", which is not in the bundle")
           .orElse("the properties file that Kafka is started with"));
@@ -137,10 +137,10 @@ final class ConfigSources {
       options.environment(image::option);
     }
     // Apache images use their default file only if nothing else is configured.
-    if (image.isOfApache() ? options.isEmpty() && !mayHaveFile : !fileWins) {
-      options.stock(image.defaultOptions(catalogue), node.container().envPlace());
+    if (image.isApache() ? options.isEmpty() && !mayHaveFile : !fileWins) {
+      options.addImageDefaults(image.defaultOptions(catalogue), node.container().envPlace());
     }
-    if (image.takesEveryVariable()) {
+    if (image.mapsAllKafkaVariables()) {
       addDerivedListeners(options);
     }
   }
@@ -153,7 +153,7 @@ final class ConfigSources {
     for (String path : node.image().readFiles()) {
       if (node.files().mayHold(path)) {
         Optional<Container.Mount> mount = node.container().mountOf(path);
-        options.incomplete();
+        options.markIncomplete();
         unresolved.add(new Unresolved(
             mount.isPresent() ? mount.get().place() : node.container().envPlace(),
             "the file " + path + ", which is not in the bundle"));
@@ -180,7 +180,7 @@ final class ConfigSources {
       bound.add(address.name() + "://0.0.0.0:" + address.port());
     }
     if (!bound.isEmpty()) {
-      options.stock(
+      options.addImageDefaults(
           Map.of("listeners", String.join(",", bound)), node.container().envPlace());
     }
   }

@@ -22,7 +22,7 @@ import java.util.regex.Pattern;
 public record DeletedLogDirectory(
     Container container, String command, Place place, LogDirectory directory) {
   /** The {@code find} tests that restrict deletion to some files. */
-  private static final Set<String> CHOOSING = Set.of(
+  private static final Set<String> FIND_FILTERS = Set.of(
       "-name", "-iname", "-path", "-regex", "-mtime", "-mmin", "-newer", "-size", "-empty",
       "-user");
 
@@ -54,7 +54,7 @@ public record DeletedLogDirectory(
     String program = command.name();
     List<Command.Word> arguments = command.words().subList(1, command.words().size());
     if (program.startsWith("mkfs") || program.equals("mke2fs") || program.equals("wipefs")) {
-      return directory.isOnLastingVolume() && !program.equals("wipefs")
+      return directory.isOnPersistentVolume() && !program.equals("wipefs")
           || texts(arguments).contains("-a")
           || texts(arguments).contains("--all");
     }
@@ -104,7 +104,7 @@ public record DeletedLogDirectory(
     String before = "";
     for (String text : words) {
       deletes |= text.equals("-delete") || text.equals("rm") && before.startsWith("-exec");
-      if (CHOOSING.contains(text) && !before.equals("!") && !before.equals("-not")) {
+      if (FIND_FILTERS.contains(text) && !before.equals("!") && !before.equals("-not")) {
         return false;
       }
       before = text;

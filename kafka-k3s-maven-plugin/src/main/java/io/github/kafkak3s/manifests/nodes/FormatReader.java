@@ -46,7 +46,7 @@ record FormatReader(ResolvedPod node, OptionCatalogue catalogue, boolean isZooKe
     if (node.changesEntrypoint()) {
       return nothing(By.UNKNOWN, main.program().place());
     }
-    if (isZooKeeper && !node.image().isOfApache()) {
+    if (isZooKeeper && !node.image().isApache()) {
       return nothing(By.NOTHING, main.program().place());
     }
     if (main.kind() == ProcessLaunch.Kind.ENTRYPOINT) {
@@ -55,7 +55,7 @@ record FormatReader(ResolvedPod node, OptionCatalogue catalogue, boolean isZooKe
     // The entrypoint of an init container's image could format the disk.
     boolean isFollowed = main.kind() == ProcessLaunch.Kind.SERVER;
     for (ProcessLaunch launch : launches) {
-      isFollowed &= launch.isFollowed()
+      isFollowed &= launch.isFullyAnalyzed()
           && launch.kind() != ProcessLaunch.Kind.ENTRYPOINT
           && launch.runs().stream().noneMatch(FormatReader::mayFormat);
     }
@@ -157,7 +157,7 @@ record FormatReader(ResolvedPod node, OptionCatalogue catalogue, boolean isZooKe
     Properties properties = Properties.of(text);
     OptionsBuilder options = new OptionsBuilder(launch.environment(), false, Optional.empty());
     if (properties.isPartial()) {
-      options.incomplete();
+      options.markIncomplete();
     }
     options.file(properties, OptionOrigin.FILE);
     List<ConfigFile.Entry> entries = properties.entries();
@@ -182,7 +182,7 @@ record FormatReader(ResolvedPod node, OptionCatalogue catalogue, boolean isZooKe
           variable.flatMap(Variable::value).filter(String::isEmpty).isPresent();
       if (variable.isPresent() && !(isEmpty && otherwise.isPresent())) {
         return byImage(
-            variable.get().value(), variable.get().valuePlace(), isOfPod(variable.get()));
+            variable.get().value(), variable.get().valuePlace(), differsPerPod(variable.get()));
       }
     }
     if (otherwise.isPresent() && environment.complete()) {
@@ -194,7 +194,7 @@ record FormatReader(ResolvedPod node, OptionCatalogue catalogue, boolean isZooKe
   /**
    * Returns whether a variable comes from a field that differs per pod: the UID or the IP address.
    */
-  private boolean isOfPod(Variable variable) {
+  private boolean differsPerPod(Variable variable) {
     return node.container().env().stream()
         .filter(entry -> entry.name().equals(variable.name()))
         .map(entry -> entry.node().textAt("valueFrom", "fieldRef", "fieldPath"))

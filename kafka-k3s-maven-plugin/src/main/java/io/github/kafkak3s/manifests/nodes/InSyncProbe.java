@@ -35,12 +35,12 @@ public final class InSyncProbe {
   }
 
   /** Returns whether the node's readiness probe is the generated in-sync probe. */
-  public static boolean decides(KafkaNode node) {
+  public static boolean isUsedBy(KafkaNode node) {
     List<String> words = node.container().node().textsAt("readinessProbe", "exec", "command");
-    return isOwn(words) || words.stream().anyMatch(word -> isScript(node, word));
+    return isAgentProbe(words) || words.stream().anyMatch(word -> isScript(node, word));
   }
 
-  private static boolean isOwn(List<String> words) {
+  private static boolean isAgentProbe(List<String> words) {
     if (words.size() != 3) {
       return false;
     }
@@ -54,6 +54,6 @@ public final class InSyncProbe {
   private static boolean isScript(KafkaNode node, String path) {
     ConfigFile file = node.started().files().configs().get(path);
     return file != null
-        && file.text().text().known().filter(InSyncScript::isOne).isPresent();
+        && file.text().text().known().filter(InSyncScript::matches).isPresent();
   }
 }

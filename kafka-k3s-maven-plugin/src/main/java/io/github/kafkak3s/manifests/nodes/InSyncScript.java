@@ -38,7 +38,7 @@ public record InSyncScript(String config, String scratch, String process, String
   }
 
   /** Returns whether a text is this script, with any parameter values. */
-  static boolean isOne(String text) {
+  static boolean matches(String text) {
     return ANY.matcher(text).matches();
   }
 }

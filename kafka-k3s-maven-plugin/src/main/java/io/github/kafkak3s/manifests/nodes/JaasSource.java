@@ -44,7 +44,7 @@ public record JaasSource(String by, boolean isFile, JaasText jaas, IntFunction<P
 
   /** Returns the JAAS file, if the bundle contains it. */
   private static Optional<JaasSource> ofFile(KafkaNode node) {
-    Optional<RequiredFile> needed = RequiredFile.login(node);
+    Optional<RequiredFile> needed = RequiredFile.jaasFile(node);
     for (ConfigFile file : node.files()) {
       if (needed.isPresent() && file.path().equals(needed.get().path())) {
         return JaasText.file(file.text().text().raw())

@@ -46,7 +46,7 @@ public record KafkaCluster(String namespace, List<KafkaNode> nodes, Optional<Vot
   }
 
   /** Returns the nodes whose roles are unknown. */
-  public List<KafkaNode> others() {
+  public List<KafkaNode> nodesWithUnknownRoles() {
     return nodes.stream().filter(node -> node.roles().isEmpty()).toList();
   }
 
@@ -104,7 +104,7 @@ public record KafkaCluster(String namespace, List<KafkaNode> nodes, Optional<Vot
 
   /** Returns whether the cluster has a dynamic quorum with known voters. */
   public boolean isDynamic() {
-    return voters.isPresent() && voters.get().fact().name().equals(DynamicQuorum.BOOTSTRAP);
+    return voters.isPresent() && voters.get().option().name().equals(DynamicQuorum.BOOTSTRAP);
   }
 
   /** Returns whether the cluster has a single node, as is typical for development. */

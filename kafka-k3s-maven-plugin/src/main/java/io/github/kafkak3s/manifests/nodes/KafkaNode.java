@@ -174,11 +174,11 @@ public record KafkaNode(
   }
 
   /** Returns the config property that sets the node ID: {@code node.id} or {@code broker.id}. */
-  public Optional<NodeOption> idFact() {
-    return idFact(declared);
+  public Optional<NodeOption> idOption() {
+    return idOption(declared);
   }
 
-  static Optional<NodeOption> idFact(Options declared) {
+  static Optional<NodeOption> idOption(Options declared) {
     Optional<NodeOption> id = declared.withImageDefaults("node.id");
     return id.isPresent() ? id : declared.explicit("broker.id");
   }
@@ -226,7 +226,7 @@ public record KafkaNode(
    * list if the effective configuration is already sufficient, because the files are then just
    * unused.
    */
-  public List<ConfigFile> meantFiles() {
+  public List<ConfigFile> intendedConfigFiles() {
     return isConfigured(effective) ? List.of() : unreadFiles;
   }
 
@@ -264,14 +264,14 @@ public record KafkaNode(
    * Returns whether a mount is meant for Kafka data: it holds a log directory, or its path suggests
    * that it should.
    */
-  public boolean isForRecords(Container.Mount mount) {
+  public boolean isDataMount(Container.Mount mount) {
     return RECORDS.matcher(mount.path()).matches()
         || logDirectories.stream()
             .anyMatch(directory -> directory.mount().equals(Optional.of(mount)));
   }
 
   /** Returns whether any log directory survives the pod; true if the directories are unknown. */
-  public boolean keepsLog() {
+  public boolean hasPersistentLog() {
     for (LogDirectory directory : logDirectories) {
       if (directory.isPersistent()) {
         return true;

@@ -21,7 +21,7 @@ import java.util.Optional;
  */
 public record LogDirectory(
     String path,
-    NodeOption fact,
+    NodeOption option,
     Optional<Container.Mount> mount,
     Kind kind,
     Optional<YamlMap> volume,
@@ -57,7 +57,7 @@ public record LogDirectory(
   /**
    * Returns whether the directory is on a PVC with the default storage class (local-path on K3s).
    */
-  public boolean isOfDefaultClass() {
+  public boolean usesDefaultStorageClass() {
     return isOnClaim()
         && storageClass().isEmpty()
         && volume.filter(claim -> claim.at("spec") != null).isPresent();
@@ -90,11 +90,11 @@ public record LogDirectory(
 
   /** Returns whether data in the directory survives the deletion of the pod. */
   public boolean isPersistent() {
-    return isOnLastingVolume() && hiddenBy.isEmpty();
+    return isOnPersistentVolume() && hiddenBy.isEmpty();
   }
 
   /** Returns whether the directory is under the mount of a volume that outlives the pod. */
-  public boolean isOnLastingVolume() {
+  public boolean isOnPersistentVolume() {
     return kind != Kind.EMPTY_DIR && kind != Kind.CONTAINER;
   }
 
@@ -104,6 +104,6 @@ public record LogDirectory(
   public Place volumePlace() {
     return volume
         .map(YamlMap::place)
-        .orElse(mount.map(Container.Mount::place).orElse(fact.keyPlace()));
+        .orElse(mount.map(Container.Mount::place).orElse(option.keyPlace()));
   }
 }

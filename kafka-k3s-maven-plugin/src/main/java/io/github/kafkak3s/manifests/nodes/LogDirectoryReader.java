@@ -46,12 +46,12 @@ record LogDirectoryReader(
 
   private LogDirectory somewhere(Place place) {
     String path = "wherever the image keeps it";
-    for (Mount mount : BrokerDetector.lastingMounts(workload, container)) {
+    for (Mount mount : BrokerDetector.persistentMounts(workload, container)) {
       if (path.charAt(0) != '/' || mount.path().contains("kafka") && !path.contains("kafka")) {
         path = mount.path() + "/…";
       }
     }
-    return directory(path, NodeOption.unwritten("log.dirs", path, place, OptionOrigin.IMAGE));
+    return directory(path, NodeOption.ofDefault("log.dirs", path, place, OptionOrigin.IMAGE));
   }
 
   private void add(NodeOption fact, Map<String, LogDirectory> directories) {

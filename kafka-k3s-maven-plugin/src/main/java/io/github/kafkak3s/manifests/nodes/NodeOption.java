@@ -31,7 +31,7 @@ public record NodeOption(
     Optional<Variable> variable) {
 
   /** Creates a property that has a default value. */
-  static NodeOption unwritten(String name, String value, Place place, OptionOrigin origin) {
+  static NodeOption ofDefault(String name, String value, Place place, OptionOrigin origin) {
     return new NodeOption(name, ShellText.of(value), value, place, place, origin, Optional.empty());
   }
 
@@ -67,7 +67,7 @@ public record NodeOption(
    * Returns whether the image derives this property from an environment variable, whether declared
    * in the pod or set by a start script.
    */
-  public boolean isOfVariable() {
+  public boolean isFromVariable() {
     return variable.isPresent() && variable.get().place().equals(keyPlace);
   }
 

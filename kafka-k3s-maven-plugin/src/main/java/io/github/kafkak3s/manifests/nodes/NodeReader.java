@@ -91,7 +91,7 @@ public final class NodeReader {
     for (ResolvedPod node : started) {
       nodes.add(node(node, read));
     }
-    addValues(nodes);
+    noteUnknownValues(nodes);
     return List.copyOf(nodes);
   }
 
@@ -99,11 +99,11 @@ public final class NodeReader {
    * Records one note per workload that lists the properties whose values are only known at run
    * time.
    */
-  private void addValues(List<KafkaNode> nodes) {
+  private void noteUnknownValues(List<KafkaNode> nodes) {
     Map<String, Place> places = new LinkedHashMap<>();
     for (KafkaNode node : nodes) {
       for (NodeOption fact : node.effective().all()) {
-        if (fact.value().isEmpty() && !isSaid(fact, node.effective())) {
+        if (fact.value().isEmpty() && !needsNoNote(fact, node.effective())) {
           places.putIfAbsent(fact.name(), fact.valuePlace());
         }
       }
@@ -120,7 +120,7 @@ public final class NodeReader {
    * Returns whether an unknown value needs no note: it is a secret, only listener hosts are
    * unknown, or another rule reports its missing source.
    */
-  private static boolean isSaid(NodeOption fact, Options options) {
+  private static boolean needsNoNote(NodeOption fact, Options options) {
     String name = fact.name().replaceFirst("^listener\\.name\\.[^.]+\\.(?=ssl\\.)", "");
     Optional<KafkaOption> option = options.catalogue().broker(name);
     boolean isPassword = option.isPresent() && option.get().type() == KafkaOption.Type.PASSWORD
@@ -164,20 +164,20 @@ public final class NodeReader {
     Optional<ConfigFile> unreadFile =
         started.readText().isPresent() || KafkaNode.isConfigured(effective)
             ? Optional.empty()
-            : meantFile(started, unread);
+            : intendedConfigFile(started, unread);
     Options declared = withRandomId(views.declared(unreadFile), started, catalogue)
         .build(catalogue, placeOfAbsent(started, readFile.isPresent() ? readFile : unreadFile));
     unknowns.addAll(started.unresolved());
     unknowns.addAll(views.unresolved());
 
-    Optional<NodeOption> idFact = KafkaNode.idFact(declared);
+    Optional<NodeOption> idFact = KafkaNode.idOption(declared);
     Optional<Integer> nodeId = idFact.isPresent() && idFact.get().value().isPresent()
         ? id(idFact.get().value().get())
         : Optional.empty();
     List<NodeListener> listeners = ListenerReader.read(declared);
     Set<Role> roles = started.image().isKnown() || declared.complete()
         ? RoleReader.read(declared, nodeId, started.podName(), listeners)
-        : RoleReader.readOwnImage(declared, started);
+        : RoleReader.readCustomImage(declared, started);
     return new KafkaNode(
         started,
         release.release(),
@@ -226,7 +226,7 @@ public final class NodeReader {
 
   /** Parses a node ID, which must be a non-negative 32-bit integer. */
   private static Optional<Integer> id(String text) {
-    Optional<Long> id = Options.whole(text);
+    Optional<Long> id = Options.parseLong(text);
     return id.isPresent() && id.get() >= 0 && id.get() <= Integer.MAX_VALUE
         ? Optional.of(id.get().intValue())
         : Optional.empty();
@@ -247,7 +247,8 @@ public final class NodeReader {
   /**
    * Returns the mounted properties file that appears to be meant for this node but is never read.
    */
-  private static Optional<ConfigFile> meantFile(ResolvedPod started, List<ConfigFile> unread) {
+  private static Optional<ConfigFile> intendedConfigFile(
+      ResolvedPod started, List<ConfigFile> unread) {
     return switch (started.start().by()) {
       case COMMAND -> Optional.empty();
       case IMAGE -> nearest(started, unread);

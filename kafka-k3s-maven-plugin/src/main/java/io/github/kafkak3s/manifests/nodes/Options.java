@@ -137,7 +137,7 @@ public final class Options {
     return catalogue
         .broker(name)
         .flatMap(KafkaOption::defaultValue)
-        .map(value -> NodeOption.unwritten(name, value, placeOfAbsent, OptionOrigin.KAFKA));
+        .map(value -> NodeOption.ofDefault(name, value, placeOfAbsent, OptionOrigin.KAFKA));
   }
 
   /**
@@ -176,7 +176,7 @@ public final class Options {
    */
   public Optional<Long> number(String name) {
     Optional<String> text = value(name);
-    return text.isPresent() ? whole(text.get()) : Optional.empty();
+    return text.isPresent() ? parseLong(text.get()) : Optional.empty();
   }
 
   /**
@@ -218,7 +218,7 @@ public final class Options {
     return List.copyOf(items);
   }
 
-  public static Optional<Long> whole(String text) {
+  public static Optional<Long> parseLong(String text) {
     String trimmed = text.trim();
     try {
       return trimmed.isEmpty() || trimmed.length() > 20

@@ -45,7 +45,7 @@ final class OptionsBuilder {
   }
 
   /** Records that a config source could not be read. */
-  void incomplete() {
+  void markIncomplete() {
     complete = false;
   }
 
@@ -84,13 +84,13 @@ final class OptionsBuilder {
       return text;
     }
     if (isMeant) {
-      return Placeholders.meant(text, environment);
+      return Placeholders.resolveAsIntended(text, environment);
     }
     boolean isResolved = Placeholders.in(raw).stream()
         .anyMatch(reference -> !reference.provider().isEmpty());
     return !isResolved
         ? text
-        : hasEnvProvider ? Placeholders.meant(text, environment) : ShellText.unknown();
+        : hasEnvProvider ? Placeholders.resolveAsIntended(text, environment) : ShellText.unknown();
   }
 
   /** Adds the environment variables that the image converts to properties. */
@@ -105,7 +105,9 @@ final class OptionsBuilder {
           .apply(variable.name())
           .ifPresent(name -> put(new NodeOption(
               name,
-              isMeant ? Placeholders.meant(variable.text(), environment) : variable.text(),
+              isMeant
+                  ? Placeholders.resolveAsIntended(variable.text(), environment)
+                  : variable.text(),
               variable.raw(),
               variable.place(),
               variable.valuePlace(),
@@ -148,9 +150,9 @@ final class OptionsBuilder {
   }
 
   /** Adds the defaults of the image. */
-  void stock(Map<String, String> stock, Place place) {
+  void addImageDefaults(Map<String, String> stock, Place place) {
     stock.forEach((name, value) ->
-        facts.putIfAbsent(name, NodeOption.unwritten(name, value, place, OptionOrigin.IMAGE)));
+        facts.putIfAbsent(name, NodeOption.ofDefault(name, value, place, OptionOrigin.IMAGE)));
   }
 
   /** Returns the current value of a property. */
@@ -165,7 +167,7 @@ final class OptionsBuilder {
   void put(NodeOption fact) {
     ShellText text = fact.text();
     if (isMeant && Placeholders.inAddress(fact.name(), text.raw()).isPresent()) {
-      text = Placeholders.meant(Placeholders.braced(text), environment);
+      text = Placeholders.resolveAsIntended(Placeholders.braced(text), environment);
     }
     text = namespace.isPresent() ? namespace.get().named(text) : text;
     facts.put(fact.name(), text == fact.text() ? fact : fact.with(text));

@@ -35,7 +35,7 @@ public final class Readiness {
    * Returns the Service that causes a startup deadlock, if any. The pod needs the Service to reach
    * its voters, the Service publishes only ready pods, and the pod needs a quorum to become ready.
    */
-  public static Optional<Service> neverPublishes(KafkaNode node, ClusterDns dns) {
+  public static Optional<Service> deadlockedService(KafkaNode node, ClusterDns dns) {
     if (node.voters().isEmpty() || waitsForQuorum(node).isEmpty()) {
       return Optional.empty();
     }

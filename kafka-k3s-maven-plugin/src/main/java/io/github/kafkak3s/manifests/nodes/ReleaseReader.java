@@ -40,7 +40,7 @@ public record ReleaseReader(KafkaRelease release, boolean isKnown) {
     }
     KafkaRelease newest = KafkaReleases.newest();
     String version = image.tag().map(ReleaseReader::version).orElse("");
-    if (image.kafka().isOfConfluent()) {
+    if (image.kafka().isConfluent()) {
       return ofConfluent(version, newest);
     }
     if (version.isEmpty() || !mayBeKafka(version)) {
@@ -67,7 +67,7 @@ public record ReleaseReader(KafkaRelease release, boolean isKnown) {
     int line = numbers.length < 2 ? -1 : Digits.number(numbers[1], 3);
     // Confluent Platform 7.6 is Kafka 3.6.
     int tagged = major(numbers[0]);
-    int major = image.kafka().isOfConfluent() ? Math.max(0, tagged - 4) : tagged;
+    int major = image.kafka().isConfluent() ? Math.max(0, tagged - 4) : tagged;
     return tagged > 0 && line >= 0 && !threshold.isIn(major + "." + line);
   }
 

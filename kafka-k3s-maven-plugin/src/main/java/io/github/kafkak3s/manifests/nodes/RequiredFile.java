@@ -26,8 +26,8 @@ public record RequiredFile(String path, Variable by) {
   /** Returns the files that a node requires, or an empty list if its image is unknown. */
   public static List<RequiredFile> of(KafkaNode node) {
     List<RequiredFile> files = new ArrayList<>();
-    if (node.image().takesEveryVariable()) {
-      login(node).ifPresent(files::add);
+    if (node.image().mapsAllKafkaVariables()) {
+      jaasFile(node).ifPresent(files::add);
       if (node.start().by() == KafkaStart.By.IMAGE) {
         stores(node.environment(), files);
       }
@@ -39,8 +39,8 @@ public record RequiredFile(String path, Variable by) {
    * Returns the JAAS file that a node requires. Returns empty if it needs none or its image is
    * unknown.
    */
-  static Optional<RequiredFile> login(KafkaNode node) {
-    boolean isKnown = node.image().takesEveryVariable();
+  static Optional<RequiredFile> jaasFile(KafkaNode node) {
+    boolean isKnown = node.image().mapsAllKafkaVariables();
     Optional<Variable> options = node.environment().get("KAFKA_OPTS");
     String text = options.flatMap(Variable::value).orElse("");
     int at = text.lastIndexOf(LOGIN);

@@ -26,7 +26,7 @@ final class RoleReader {
    * Infers the roles for a custom image from {@code process.roles}, a variable such as
    * {@code KAFKA_ROLE}, or the workload and container names.
    */
-  static Set<Role> readOwnImage(Options options, ResolvedPod node) {
+  static Set<Role> readCustomImage(Options options, ResolvedPod node) {
     Set<Role> roles = written(options);
     for (Variable variable : node.main().environment().all()) {
       if (roles.isEmpty() && variable.name().matches(".*ROLES?")) {

@@ -12,7 +12,7 @@ import java.util.Set;
  * @param fact the config property that defines the voters, usually {@code controller.quorum.voters}
  * @param voters the voters, in order
  */
-public record Voters(NodeOption fact, List<Voter> voters) {
+public record Voters(NodeOption option, List<Voter> voters) {
   public Set<Integer> ids() {
     Set<Integer> ids = new HashSet<>();
     for (Voter voter : voters) {

@@ -182,7 +182,7 @@ public final class K8sObject {
   }
 
   /** Returns whether this is an Argo CD resource or has an Argo CD annotation. */
-  public boolean isOfArgo() {
+  public boolean usesArgoCd() {
     return group().equals("argoproj.io") || isAnnotated("argocd.argoproj.io/");
   }
 
@@ -192,7 +192,7 @@ public final class K8sObject {
   }
 
   /** Returns whether this is a Flux resource or has a Flux annotation. */
-  public boolean isOfFlux() {
+  public boolean usesFlux() {
     return group().endsWith(".toolkit.fluxcd.io") || isAnnotated("kustomize.toolkit.fluxcd.io/");
   }
 

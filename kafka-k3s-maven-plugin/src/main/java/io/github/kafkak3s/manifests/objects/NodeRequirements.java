@@ -22,7 +22,7 @@ public final class NodeRequirements {
   public static final String SYSTEM = "kubernetes.io/os";
 
   /** Maps deprecated labels and equivalent fields to the standard label. */
-  private static final Map<String, String> OTHER_NAMES = Map.of(
+  private static final Map<String, String> LABEL_ALIASES = Map.of(
       "beta.kubernetes.io/arch",
       ARCHITECTURE,
       "beta.kubernetes.io/os",
@@ -69,14 +69,14 @@ public final class NodeRequirements {
   public record Requirement(YamlNode node, String key, String operator, List<String> values) {
     /** Returns the standard name of the label, resolving aliases. */
     public String label() {
-      return OTHER_NAMES.getOrDefault(key, key);
+      return LABEL_ALIASES.getOrDefault(key, key);
     }
 
     private boolean isList() {
       return operator.isEmpty() || operator.equals("In");
     }
 
-    private boolean isMissedBy(String value) {
+    private boolean isViolatedBy(String value) {
       return switch (operator) {
         case "", "In" -> !values.contains(value);
         case "NotIn" -> values.contains(value);
@@ -163,19 +163,19 @@ public final class NodeRequirements {
    *
    * @param labels looks up the value of a node label; empty if unknown
    */
-  public Optional<Requirement> missed(Function<String, Optional<String>> labels) {
-    Optional<Requirement> missed = missed(selected, labels);
+  public Optional<Requirement> firstUnmet(Function<String, Optional<String>> labels) {
+    Optional<Requirement> missed = firstUnmet(selected, labels);
     if (missed.isPresent() || terms.isEmpty()) {
       return missed;
     }
-    boolean meetsOne = terms.stream().anyMatch(term -> missed(term, labels).isEmpty());
-    return meetsOne ? Optional.empty() : missed(terms.get(0), labels);
+    boolean meetsOne = terms.stream().anyMatch(term -> firstUnmet(term, labels).isEmpty());
+    return meetsOne ? Optional.empty() : firstUnmet(terms.get(0), labels);
   }
 
-  private static Optional<Requirement> missed(
+  private static Optional<Requirement> firstUnmet(
       List<Requirement> all, Function<String, Optional<String>> labels) {
     for (Requirement each : all) {
-      if (labels.apply(each.label()).filter(each::isMissedBy).isPresent()) {
+      if (labels.apply(each.label()).filter(each::isViolatedBy).isPresent()) {
         return Optional.of(each);
       }
     }

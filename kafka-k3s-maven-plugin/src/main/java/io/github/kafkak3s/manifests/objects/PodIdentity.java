@@ -38,7 +38,7 @@ public record PodIdentity(Workload workload, int index) {
    * ordinal. Files of the first few pods are excluded, because a script may hard-code their names
    * by mistake.
    */
-  public boolean isOfDistantPod(String file) {
+  public boolean belongsToOtherHighOrdinalPod(String file) {
     if (workload.replicas() <= FIRST_PODS) {
       return false;
     }

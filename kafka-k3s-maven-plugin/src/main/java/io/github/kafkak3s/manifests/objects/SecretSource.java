@@ -116,7 +116,7 @@ public record SecretSource(K8sObject object, String name, Optional<Set<String>> 
   }
 
   /** Returns whether this source produces the Secret with the given namespace and name. */
-  public boolean makes(String namespace, String secret) {
+  public boolean produces(String namespace, String secret) {
     return name.equals(secret) && K8sObject.maybeSameNamespace(object.namespace(), namespace);
   }
 }

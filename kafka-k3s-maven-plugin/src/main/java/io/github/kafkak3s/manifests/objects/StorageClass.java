@@ -13,7 +13,7 @@ import java.util.regex.Pattern;
  */
 public record StorageClass(String name, Optional<K8sObject> object) {
   /** The default storage class of K3s. */
-  public static final String OF_K3S = "local-path";
+  public static final String K3S_DEFAULT = "local-path";
 
   private static final String DEFAULT = "storageclass.kubernetes.io/is-default-class";
 
@@ -62,7 +62,7 @@ public record StorageClass(String name, Optional<K8sObject> object) {
     }
     return written.isPresent()
         ? new StorageClass(written.get(), Optional.empty())
-        : of(objects, Optional.of(OF_K3S));
+        : of(objects, Optional.of(K3S_DEFAULT));
   }
 
   /** Returns the volume provisioner, or an empty string if unknown. */
@@ -70,28 +70,28 @@ public record StorageClass(String name, Optional<K8sObject> object) {
     if (object.isPresent()) {
       return object.get().node().textAt("provisioner");
     }
-    return name.equals(OF_K3S) ? "rancher.io/local-path" : "";
+    return name.equals(K3S_DEFAULT) ? "rancher.io/local-path" : "";
   }
 
   /**
    * Returns whether the name resembles a storage class that is typically preinstalled in a cluster.
    */
-  public boolean isOfCluster() {
-    return INSTALLED.matcher(name).find() || isFileServer(name);
+  public boolean isLikelyPreinstalled() {
+    return INSTALLED.matcher(name).find() || isNetworkFileSystem(name);
   }
 
   /**
    * Returns whether the volumes are on a network file system, judging by provisioner, Trident
    * backend or name.
    */
-  public boolean isFileServer() {
+  public boolean isNetworkFileSystem() {
     String backend =
         object.map(each -> each.node().textAt("parameters", "backendType")).orElse("");
-    return isFileServer(object.isPresent() ? provisioner() + " " + backend : name);
+    return isNetworkFileSystem(object.isPresent() ? provisioner() + " " + backend : name);
   }
 
   /** Returns whether a CSI driver, provisioner or volume source is a network file system. */
-  public static boolean isFileServer(String driver) {
+  public static boolean isNetworkFileSystem(String driver) {
     return FILE_SERVER.matcher(driver.toLowerCase(Locale.ROOT)).find();
   }
 
@@ -104,7 +104,7 @@ public record StorageClass(String name, Optional<K8sObject> object) {
    * Returns whether each volume is known to be a new world-writable directory, which has no
    * {@code lost+found} and needs no {@code fsGroup}.
    */
-  public boolean isOpenDirectory() {
+  public boolean isWorldWritableDirectory() {
     return DIRECTORIES.contains(provisioner()) || object.isEmpty() && name.endsWith("hostpath");
   }
 
@@ -116,6 +116,6 @@ public record StorageClass(String name, Optional<K8sObject> object) {
     return object
         .map(each -> each.node().textAt("reclaimPolicy"))
         .map(policy -> policy.isEmpty() || policy.equals("Delete"))
-        .orElse(name.equals(OF_K3S));
+        .orElse(name.equals(K3S_DEFAULT));
   }
 }

@@ -138,7 +138,7 @@ public record Workload(
    * Returns whether Reloader or Wave restarts the pods when one of their ConfigMaps or Secrets
    * changes.
    */
-  public boolean isWatched() {
+  public boolean restartsOnConfigChange() {
     return object.annotations().keySet().stream()
         .anyMatch(name -> name.contains("reloader.stakater.com/")
             || name.equals("wave.pusher.com/update-on-config-change"));

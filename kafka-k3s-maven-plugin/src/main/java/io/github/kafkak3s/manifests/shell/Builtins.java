@@ -24,7 +24,7 @@ record Builtins(RunState run, Interpreter interpreter, SimpleCommands commands, 
       case "test", "[" -> test(name, words);
       case "export", "readonly", "local", "declare", "typeset" -> declare(name, words, declared);
       case "unset" -> unset(words);
-      case "set" -> set(words, SimpleCommands.isMany(arguments));
+      case "set" -> set(words, SimpleCommands.hasUnknownWordCount(arguments));
       case "shift" -> shift(words);
       case "cd" -> cd(words);
       case "exit" -> interpreter.exit(status(words), "it exits with a failure");
@@ -85,7 +85,7 @@ record Builtins(RunState run, Interpreter interpreter, SimpleCommands commands, 
         !command.equals("export") && !command.equals("readonly") && !flags.contains("g");
     List<String> names = new ArrayList<>();
     for (Assignment assignment : assignments) {
-      keep(assignment.name(), isLocal);
+      saveOuterValue(assignment.name(), isLocal);
       commands.assign(assignment);
       names.add(assignment.name());
     }
@@ -99,7 +99,7 @@ record Builtins(RunState run, Interpreter interpreter, SimpleCommands commands, 
         run.state.forget();
         continue;
       }
-      keep(name, isLocal);
+      saveOuterValue(name, isLocal);
       if (equals >= 0) {
         run.assign(name, word.substring(equals + 1));
       } else if (isLocal) {
@@ -123,7 +123,7 @@ record Builtins(RunState run, Interpreter interpreter, SimpleCommands commands, 
    * Saves the outer value of a variable that a function declares local. If the declaration is
    * conditional, the saved value is unknown.
    */
-  private void keep(String name, boolean isLocal) {
+  private void saveOuterValue(String name, boolean isLocal) {
     if (isLocal) {
       ShellVariable old = run.variable(name);
       run.locals.putIfAbsent(name, run.state.certain ? old : old.forgotten());

@@ -68,10 +68,10 @@ final class CommandReader {
       Node node = andOr();
       boolean background = false;
       in.skipBlanks();
-      if (in.sees(";") && !in.sees(";;") && !in.sees(";&")) {
-        in.takes(";");
-      } else if (in.sees("&") && !in.sees("&&")) {
-        in.takes("&");
+      if (in.lookingAt(";") && !in.lookingAt(";;") && !in.lookingAt(";&")) {
+        in.tryConsume(";");
+      } else if (in.lookingAt("&") && !in.lookingAt("&&")) {
+        in.tryConsume("&");
         background = true;
       } else if (in.peek() == '\n') {
         newline();
@@ -95,24 +95,24 @@ final class CommandReader {
       return true;
     }
     for (String word : CLOSING) {
-      if (seesWord(word)) {
+      if (lookingAtWord(word)) {
         return true;
       }
     }
     return false;
   }
 
-  private boolean seesWord(String word) {
-    return in.sees(word) && Cursor.isMeta(in.raw(word.length()));
+  private boolean lookingAtWord(String word) {
+    return in.lookingAt(word) && Cursor.isMeta(in.raw(word.length()));
   }
 
-  private boolean takesWord(String word) {
-    return seesWord(word) && in.takes(word);
+  private boolean tryConsumeWord(String word) {
+    return lookingAtWord(word) && in.tryConsume(word);
   }
 
   private void expectWord(String word) throws SyntaxException {
     in.skipBlanks();
-    if (!takesWord(word)) {
+    if (!tryConsumeWord(word)) {
       throw in.problem("no " + word);
     }
   }
@@ -131,8 +131,8 @@ final class CommandReader {
 
   private Node andOr() throws SyntaxException {
     Node list = pipeline();
-    for (in.skipBlanks(); in.sees("&&") || in.sees("||"); in.skipBlanks()) {
-      boolean isAnd = in.takes("&&") || !in.takes("||");
+    for (in.skipBlanks(); in.lookingAt("&&") || in.lookingAt("||"); in.skipBlanks()) {
+      boolean isAnd = in.tryConsume("&&") || !in.tryConsume("||");
       skipLines();
       Node next = pipeline();
       list = new Choice(list, isAnd ? next : null, isAnd ? null : next, true);
@@ -143,7 +143,7 @@ final class CommandReader {
   private Node pipeline() throws SyntaxException {
     boolean negated = false;
     in.skipBlanks();
-    while (takesWord("!")) {
+    while (tryConsumeWord("!")) {
       negated = !negated;
       in.skipBlanks();
     }
@@ -152,7 +152,7 @@ final class CommandReader {
       Node stage = command();
       in.skipBlanks();
       stages.add(stage);
-      if (in.sees("||") || !in.takes("|&") && !in.takes("|")) {
+      if (in.lookingAt("||") || !in.tryConsume("|&") && !in.tryConsume("|")) {
         return stages.size() == 1 && !negated ? stage : new Pipeline(List.copyOf(stages), negated);
       }
       skipLines();
@@ -180,29 +180,29 @@ final class CommandReader {
 
   /** Parses a compound command or function definition. Returns null if a simple command follows. */
   private Node compound(int line) throws SyntaxException {
-    if (in.sees("((")) {
+    if (in.lookingAt("((")) {
       return let(words.arithmetic(), line);
     }
-    if (in.takes("(")) {
+    if (in.tryConsume("(")) {
       Block body = block();
       in.expect(")");
       return new Subshell(body);
     }
-    if (takesWord("{")) {
+    if (tryConsumeWord("{")) {
       Block body = block();
       expectWord("}");
       return body;
     }
-    if (takesWord("if")) {
+    if (tryConsumeWord("if")) {
       return ifCommand();
     }
-    if (takesWord("while") || takesWord("until")) {
+    if (tryConsumeWord("while") || tryConsumeWord("until")) {
       return new Loop(block(), null, null, doBlock(), line);
     }
-    if (takesWord("for") || in.sees("for((") && in.takes("for")) {
+    if (tryConsumeWord("for") || in.lookingAt("for((") && in.tryConsume("for")) {
       return forCommand(line);
     }
-    if (takesWord("case")) {
+    if (tryConsumeWord("case")) {
       in.skipBlanks();
       Word subject = words.word();
       skipLines();
@@ -210,7 +210,7 @@ final class CommandReader {
       Node choice = caseClauses(subject, line);
       return choice == null ? new Block(List.of()) : choice;
     }
-    if (takesWord("[[")) {
+    if (tryConsumeWord("[[")) {
       return new Test(tested(), line);
     }
     return definition();
@@ -225,7 +225,7 @@ final class CommandReader {
   private Node definition() throws SyntaxException {
     int at = in.at;
     int line = in.line;
-    boolean keyword = takesWord("function");
+    boolean keyword = tryConsumeWord("function");
     in.skipBlanks();
     int start = in.at;
     while (Cursor.isNamePart(in.raw()) || "-.:".indexOf(in.raw()) >= 0 && in.at > start) {
@@ -233,10 +233,10 @@ final class CommandReader {
     }
     String name = in.text.substring(start, Math.min(in.at, in.text.length()));
     in.skipBlanks();
-    boolean parentheses = !name.isEmpty() && in.takes("(");
+    boolean parentheses = !name.isEmpty() && in.tryConsume("(");
     if (parentheses) {
       in.skipBlanks();
-      parentheses = in.takes(")");
+      parentheses = in.tryConsume(")");
     }
     if (name.isEmpty() || !parentheses && !keyword) {
       in.at = at;
@@ -253,10 +253,10 @@ final class CommandReader {
     expectWord("then");
     Block then = block();
     Node otherwise;
-    if (takesWord("elif")) {
+    if (tryConsumeWord("elif")) {
       otherwise = ifCommand();
     } else {
-      otherwise = takesWord("else") ? block() : null;
+      otherwise = tryConsumeWord("else") ? block() : null;
       expectWord("fi");
     }
     in.leave();
@@ -273,10 +273,10 @@ final class CommandReader {
 
   private Node forCommand(int line) throws SyntaxException {
     in.skipBlanks();
-    if (in.sees("((")) {
+    if (in.lookingAt("((")) {
       Word header = words.arithmetic();
       in.skipBlanks();
-      in.takes(";");
+      in.tryConsume(";");
       return new Loop(let(header, line), null, null, doBlock(), line);
     }
     String name = in.name();
@@ -285,7 +285,7 @@ final class CommandReader {
     }
     skipLines();
     List<Word> items = new ArrayList<>();
-    if (takesWord("in")) {
+    if (tryConsumeWord("in")) {
       for (in.skipBlanks(); !Cursor.isMeta(in.peek()); in.skipBlanks()) {
         items.add(words.word());
       }
@@ -293,7 +293,7 @@ final class CommandReader {
       items.add(new Word(List.of(ParameterExpansion.of("@", true)), line, 0));
     }
     in.skipBlanks();
-    in.takes(";");
+    in.tryConsume(";");
     int start = in.at;
     Block body = doBlock();
     boolean mayEnd = JUMP.matcher(in.text).region(start, in.at).find();
@@ -307,7 +307,7 @@ final class CommandReader {
   private List<Word> tested() throws SyntaxException {
     List<Word> tested = new ArrayList<>();
     boolean isPlain = true;
-    for (skipLines(); !takesWord("]]"); skipLines()) {
+    for (skipLines(); !tryConsumeWord("]]"); skipLines()) {
       if ("&|<>()".indexOf(in.peek()) >= 0) {
         in.take();
         isPlain = false;
@@ -325,11 +325,11 @@ final class CommandReader {
    */
   private Node caseClauses(Word subject, int line) throws SyntaxException {
     skipLines();
-    if (takesWord("esac")) {
+    if (tryConsumeWord("esac")) {
       return null;
     }
     in.enter();
-    in.takes("(");
+    in.tryConsume("(");
     Node test = null;
     boolean isAny = false;
     do {
@@ -339,13 +339,13 @@ final class CommandReader {
       Node next = new Test(List.of(subject, Word.quoted("=", line), pattern), line);
       test = test == null ? next : new Choice(test, null, next, true);
       in.skipBlanks();
-    } while (in.takes("|"));
+    } while (in.tryConsume("|"));
     in.expect(")");
     Block body = block();
     in.skipBlanks();
-    if (!in.takes(";;")) {
+    if (!in.tryConsume(";;")) {
       skipLines();
-      if (!seesWord("esac")) {
+      if (!lookingAtWord("esac")) {
         throw in.problem("no ;;");
       }
     }

@@ -13,7 +13,7 @@ final class Conditions {
   /** The right operand of a {@code [[ ]]} comparison if it is a glob pattern, or else null. */
   private ShellField pattern;
 
-  private boolean asksForDisk;
+  private boolean testsMetaProperties;
   private boolean isNewDisk;
 
   Conditions(RunState run, Expansion words) {
@@ -41,7 +41,7 @@ final class Conditions {
   /** Returns the exit status of {@code [ ]}. */
   int status(List<String> operands) {
     TriState value = test(operands);
-    isNewDisk = value == TriState.UNKNOWN && asksForDisk;
+    isNewDisk = value == TriState.UNKNOWN && testsMetaProperties;
     run.onNewDisk = isNewDisk ? test(operands) : TriState.UNKNOWN;
     return value.status();
   }
@@ -89,7 +89,7 @@ final class Conditions {
         ? run.input.files().containsKey(path)
         : written.isKnown() && written != Content.REMOVED;
     if (!isFile && path.endsWith("/meta.properties")) {
-      asksForDisk = true;
+      testsMetaProperties = true;
       return isNewDisk ? TriState.NO : TriState.UNKNOWN;
     }
     if (!isFile && isKnownPath && written == null && run.input.isAbsent().test(path)) {

@@ -84,14 +84,14 @@ final class Cursor {
   }
 
   /** Returns whether the input continues with the given text. */
-  boolean sees(String next) {
+  boolean lookingAt(String next) {
     peek();
     return text.startsWith(next, at);
   }
 
   /** Consumes the given text if the input continues with it. */
-  boolean takes(String next) {
-    if (!sees(next)) {
+  boolean tryConsume(String next) {
+    if (!lookingAt(next)) {
       return false;
     }
     at += next.length();
@@ -100,7 +100,7 @@ final class Cursor {
 
   /** Consumes the given text, or throws a syntax error. */
   void expect(String next) throws SyntaxException {
-    if (!takes(next)) {
+    if (!tryConsume(next)) {
       throw problem("no " + next);
     }
   }

@@ -25,7 +25,7 @@ final class Expansion {
 
   List<ShellField> fields(List<Word> words) {
     FieldList fields =
-        new FieldList(true, RunState.BLANKS.equals(run.variable("IFS").value()));
+        new FieldList(true, RunState.DEFAULT_IFS.equals(run.variable("IFS").value()));
     for (Word word : words) {
       append(word, fields);
       fields.finish();

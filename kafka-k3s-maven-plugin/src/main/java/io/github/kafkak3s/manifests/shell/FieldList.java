@@ -38,7 +38,7 @@ final class FieldList {
   }
 
   /** Handles an empty {@code "$@"}, which produces no field despite the quotes. */
-  void nothing() {
+  void dropEmptyField() {
     if (current != null && current.isEmpty()) {
       current = null;
     }

@@ -267,7 +267,7 @@ final class Interpreter {
     run.line = loop.line();
     List<ShellField> items = loop.words() == null ? List.of() : expansion.fields(loop.words());
     run.state.status = 0;
-    if (loop.words() != null && !SimpleCommands.isMany(items)) {
+    if (loop.words() != null && !SimpleCommands.hasUnknownWordCount(items)) {
       for (int i = 0; run.state != null && i < items.size(); i++) {
         run.assign(loop.name(), items.get(i).raw());
         node(loop.body());

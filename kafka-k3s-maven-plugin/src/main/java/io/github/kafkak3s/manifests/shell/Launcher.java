@@ -130,7 +130,7 @@ final class Launcher {
       state.functions.clear();
       List<ShellField> rest = words.subList(hasName ? 1 : 0, words.size());
       state.words = SimpleCommands.texts(rest);
-      state.wordsUnknown = SimpleCommands.isMany(rest);
+      state.wordsUnknown = SimpleCommands.hasUnknownWordCount(rest);
       flags.apply(state);
       state.allexport = false;
       interpreter.script(script);

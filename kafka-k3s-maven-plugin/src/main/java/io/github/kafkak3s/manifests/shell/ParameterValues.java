@@ -29,9 +29,9 @@ record ParameterValues(RunState run, Expansion expansion) {
     }
     String raw = variable.value() == null ? "" : variable.value();
     if (operator.equals(":")) {
-      raw = part(parameter, raw);
+      raw = substring(parameter, raw);
     } else if (!operator.isEmpty()) {
-      raw = run.budget.text(without(parameter, raw));
+      raw = run.budget.text(removeAffix(parameter, raw));
     }
     fields.value(raw, parameter.quoted());
   }
@@ -49,7 +49,7 @@ record ParameterValues(RunState run, Expansion expansion) {
       return;
     }
     if (words.isEmpty()) {
-      fields.nothing();
+      fields.dropEmptyField();
     }
     for (int i = 0; i < words.size(); i++) {
       if (i > 0) {
@@ -126,7 +126,7 @@ record ParameterValues(RunState run, Expansion expansion) {
   }
 
   /** Removes the prefix or suffix that matches the pattern. */
-  private String without(ParameterExpansion parameter, String raw) {
+  private String removeAffix(ParameterExpansion parameter, String raw) {
     ShellField pattern = expansion.field(parameter.operand());
     Regex regex = switch (parameter.operator()) {
       case "#" -> Regex.ofPattern(pattern, "*?", "", "(.*)");
@@ -147,7 +147,7 @@ record ParameterValues(RunState run, Expansion expansion) {
   }
 
   /** Evaluates {@code ${name:offset}} or {@code ${name:offset:length}}. */
-  private String part(ParameterExpansion parameter, String raw) {
+  private String substring(ParameterExpansion parameter, String raw) {
     String[] range = expansion.text(parameter.operand()).split(":", 2);
     Long from = expansion.calculate(range[0]);
     Long length = range.length == 1 ? (Long) Long.MAX_VALUE : expansion.calculate(range[1]);

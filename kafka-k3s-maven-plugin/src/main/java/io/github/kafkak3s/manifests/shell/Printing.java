@@ -63,7 +63,7 @@ record Printing(RunState run) {
     String format = words.isEmpty() ? "%" : words.get(0).replace("\\n", "\n");
     String[] texts = format.split("%s", -1);
     if (String.join("", texts).matches("(?s)-.*|.*[%\\\\\0].*")
-        || SimpleCommands.isMany(arguments)) {
+        || SimpleCommands.hasUnknownWordCount(arguments)) {
       run.unresolved("the format of printf");
       run.write(Content.unknown(run.position()));
       if (words.contains("-v")) {

@@ -15,10 +15,10 @@ import java.util.TreeMap;
 /** The mutable state that all parts of the interpreter share during one script run. */
 final class RunState {
   /** The default value of {@code IFS}. */
-  static final String BLANKS = " \t\n";
+  static final String DEFAULT_IFS = " \t\n";
 
   /** Variables that shells set themselves. */
-  private static final Set<String> OWN = Set.of("""
+  private static final Set<String> SHELL_VARIABLES = Set.of("""
       PATH HOME PWD OLDPWD SHLVL PPID UID EUID USER RANDOM SECONDS LINENO OPTIND TERM OSTYPE _ BASH \
       BASHPID BASH_REMATCH REPLY OPTARG MAPFILE BASH_SOURCE BASH_VERSION \
       """.split(" "));
@@ -160,8 +160,8 @@ final class RunState {
 
   /** Returns the assumed state of a variable that the script has not set. */
   ShellVariable unlisted(String name) {
-    if (name.equals("IFS") || OWN.contains(name)) {
-      return ShellVariable.of(name.equals("IFS") ? BLANKS : ShellText.ANY);
+    if (name.equals("IFS") || SHELL_VARIABLES.contains(name)) {
+      return ShellVariable.of(name.equals("IFS") ? DEFAULT_IFS : ShellText.ANY);
     }
     return state.anyMayBeSet || input.mayBeSet().test(name)
         ? ShellVariable.MAYBE

@@ -45,7 +45,7 @@ final class SimpleCommands {
     List<ShellField> arguments = fields.subList(Math.min(1, fields.size()), fields.size());
     ShellState.Body function = run.state.functions.get(name);
     if (function != null) {
-      interpreter.call(function, texts(arguments), isMany(arguments));
+      interpreter.call(function, texts(arguments), hasUnknownWordCount(arguments));
     } else if (!builtins.run(name, arguments, command.declared())) {
       launcher.run(fields);
     }
@@ -67,7 +67,7 @@ final class SimpleCommands {
   }
 
   /** Returns whether the fields expand to an unknown number of words. */
-  static boolean isMany(List<ShellField> fields) {
+  static boolean hasUnknownWordCount(List<ShellField> fields) {
     return fields.stream().anyMatch(field -> field.many || field.isPattern());
   }
 

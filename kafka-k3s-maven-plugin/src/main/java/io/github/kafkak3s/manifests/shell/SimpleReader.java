@@ -88,7 +88,7 @@ final class SimpleReader {
     }
     in.at += appends ? 2 : 1;
     Word unknown = new Word(List.of(new UnknownPart("a list", false)), line, 0);
-    if (in.takes("(")) {
+    if (in.tryConsume("(")) {
       skipList();
       return new Assignment(name, appends, unknown);
     }
@@ -97,7 +97,7 @@ final class SimpleReader {
   }
 
   private void skipList() throws SyntaxException {
-    for (in.skipBlanks(); !in.takes(")"); in.skipBlanks()) {
+    for (in.skipBlanks(); !in.tryConsume(")"); in.skipBlanks()) {
       if (in.peek() == '\n') {
         in.take();
       } else if (Cursor.isMeta(in.peek())) {
@@ -119,7 +119,7 @@ final class SimpleReader {
     }
     String operator = null;
     for (String each : OPERATORS) {
-      if (in.sees(each) && !(each.length() == 1 && in.raw(1) == '(' && descriptor < 0)) {
+      if (in.lookingAt(each) && !(each.length() == 1 && in.raw(1) == '(' && descriptor < 0)) {
         operator = each;
         break;
       }
@@ -128,7 +128,7 @@ final class SimpleReader {
       in.at = at;
       return null;
     }
-    in.takes(operator);
+    in.tryConsume(operator);
     in.skipBlanks();
     if (!words.isNext()) {
       throw in.problem("nothing after " + operator);

@@ -247,7 +247,7 @@ record WordReader(Cursor in) {
   /** Parses {@code ((…))}. */
   Word arithmetic() throws SyntaxException {
     int line = in.line;
-    in.takes("((");
+    in.tryConsume("((");
     Parts parts = new Parts();
     in.enter();
     for (int open = 0; open > 0 || in.peek() != ')'; ) {
@@ -275,7 +275,7 @@ record WordReader(Cursor in) {
       return ParameterExpansion.of(name, quoted);
     }
     for (String operator : OPERATORS) {
-      if (in.takes(operator)) {
+      if (in.tryConsume(operator)) {
         boolean isPattern = operator.charAt(0) == '#' || operator.charAt(0) == '%';
         Word operand = until("}", operator.equals(":") || quoted && !isPattern);
         return new ParameterExpansion(name, operator, operand, quoted);

@@ -25,7 +25,7 @@ public record BrokerDetector(
    * Variable names, after {@code KAFKA_} or {@code KAFKA_CFG_}, that only brokers and controllers
    * use.
    */
-  private static final Set<String> OF_NODE = Set.of("""
+  private static final Set<String> NODE_VARIABLES = Set.of("""
       ADVERTISED_LISTENERS BROKER_ID CONTROLLER_LISTENER_NAMES CONTROLLER_QUORUM_BOOTSTRAP_SERVERS \
       CONTROLLER_QUORUM_VOTERS INTER_BROKER_LISTENER_NAME LISTENER_SECURITY_PROTOCOL_MAP LOG_DIRS \
       NODE_ID OFFSETS_TOPIC_REPLICATION_FACTOR PROCESS_ROLES \
@@ -34,7 +34,7 @@ public record BrokerDetector(
   private static final Set<String> NAMES = Set.of("kafka", "kraft", "broker", "brokers");
 
   /** Words in the names of ecosystem tools, proxies and other messaging systems. */
-  private static final Set<String> OTHERS = Set.of("""
+  private static final Set<String> NON_BROKER_WORDS = Set.of("""
       admin akhq bridge cli client cmak connect connector console consumer cruise debezium exporter \
       gateway jmx kafdrop kminion ksql ksqldb lag manager metrics mirror mirrormaker monitor mqtt \
       operator producer proxy pulsar rabbitmq redpanda registry rest schema sink streams tools topic \
@@ -49,7 +49,7 @@ public record BrokerDetector(
   private static final Pattern BITNAMI = Pattern.compile("/bitnami|(/opt)?/bitnami/kafka(/.*)?");
 
   /** The volume types that are deleted with the pod or do not hold data. */
-  private static final Set<String> PASSING =
+  private static final Set<String> NON_PERSISTENT_SOURCES =
       Set.of("", "emptyDir", "configMap", "secret", "projected", "downwardAPI");
 
   /** Programs that rule out a Kafka node, regardless of other evidence. */
@@ -70,7 +70,7 @@ public record BrokerDetector(
    * under many names, so it is recognized by its mount paths and variables, unless the container
    * also sets variables of other images.
    */
-  static KafkaImage contract(Container container, Environment environment) {
+  static KafkaImage imageFamily(Container container, Environment environment) {
     KafkaImage named = container.image().kafka();
     if (named.isKnown()
         || container.mounts().stream()
@@ -81,7 +81,7 @@ public record BrokerDetector(
     boolean hasOthers = names.stream()
         .filter(
             name -> name.startsWith("KAFKA_") && KafkaImage.BITNAMI.option(name).isEmpty())
-        .anyMatch(name -> OF_NODE.contains(name.substring("KAFKA_".length())));
+        .anyMatch(name -> NODE_VARIABLES.contains(name.substring("KAFKA_".length())));
     return !hasOthers && names.stream().anyMatch(KafkaImage.BITNAMI::isOwnVariable)
         ? KafkaImage.BITNAMI
         : named;
@@ -95,7 +95,7 @@ public record BrokerDetector(
     return !container.commandLine().isEmpty()
         || isNamed(workload, container)
         || hasPort(container)
-        || !lastingMounts(workload, container).isEmpty();
+        || !persistentMounts(workload, container).isEmpty();
   }
 
   private static boolean isNamed(Workload workload, Container container) {
@@ -106,14 +106,14 @@ public record BrokerDetector(
 
   /** Returns whether the container appears to run a Kafka node, based on all available evidence. */
   boolean isBroker(ProcessLaunch launch) {
-    if (isOfOther(launch)) {
+    if (runsOtherProgram(launch)) {
       return false;
     }
     boolean isImageNamed = isNamed(lastSegment(container.image()));
     boolean isNamed = isNamed(workload, container);
     boolean hasPort = hasPort(container);
-    boolean hasVolume = !lastingMounts(workload, container).isEmpty();
-    if (isToldToServe() || !files.kafkaFiles().isEmpty()) {
+    boolean hasVolume = !persistentMounts(workload, container).isEmpty();
+    if (hasNodeVariables() || !files.kafkaFiles().isEmpty()) {
       return isNamed || hasPort || hasVolume;
     }
     boolean isStateful = workload.object().is("StatefulSet");
@@ -124,26 +124,26 @@ public record BrokerDetector(
   }
 
   /** Returns the mounts of volumes that outlive the pod. */
-  public static List<Container.Mount> lastingMounts(Workload workload, Container container) {
+  public static List<Container.Mount> persistentMounts(Workload workload, Container container) {
     List<Container.Mount> lasting = new ArrayList<>();
     for (Container.Mount mount : container.mounts()) {
       // Either a volume claim template, or a misspelt volume name that the API server will reject.
       boolean isClaim = workload.claim(mount.volume()).isPresent()
           || workload.volume(mount.volume()).isEmpty();
       if (!mount.readOnly()
-          && (isClaim || !PASSING.contains(workload.volumeSource(mount.volume())))) {
+          && (isClaim || !NON_PERSISTENT_SOURCES.contains(workload.volumeSource(mount.volume())))) {
         lasting.add(mount);
       }
     }
     return List.copyOf(lasting);
   }
 
-  private boolean isToldToServe() {
+  private boolean hasNodeVariables() {
     return environment.all().stream()
         .filter(variable -> variable.source() != Source.POD)
         .map(Variable::name)
         .filter(name -> name.startsWith("KAFKA_"))
-        .anyMatch(name -> OF_NODE.contains(name.replaceFirst("KAFKA_(CFG_)?", "")));
+        .anyMatch(name -> NODE_VARIABLES.contains(name.replaceFirst("KAFKA_(CFG_)?", "")));
   }
 
   private boolean isClient() {
@@ -157,7 +157,7 @@ public record BrokerDetector(
         .anyMatch(port -> PORTS.contains(port.textAt("containerPort")));
   }
 
-  private static boolean isOfOther(ProcessLaunch launch) {
+  private static boolean runsOtherProgram(ProcessLaunch launch) {
     return programs(launch).stream().anyMatch(OTHER_PROGRAMS::contains) || usesTools(launch);
   }
 
@@ -201,7 +201,7 @@ public record BrokerDetector(
   }
 
   private static boolean isOther(String name) {
-    return hasWord(name, OTHERS);
+    return hasWord(name, NON_BROKER_WORDS);
   }
 
   private static boolean hasWord(String name, Set<String> words) {

@@ -17,7 +17,7 @@ import java.util.Set;
  */
 public final class ConfigObjects {
   /** Properties that identify a file as the configuration of a Kafka node. */
-  private static final Set<String> SIGNS = Set.of("""
+  private static final Set<String> KAFKA_NODE_PROPERTIES = Set.of("""
       process.roles node.id broker.id controller.quorum.voters controller.quorum.bootstrap.servers \
       controller.listener.names log.dirs inter.broker.listener.name offsets.topic.replication.factor \
       default.replication.factor min.insync.replicas \
@@ -64,7 +64,7 @@ public final class ConfigObjects {
       return Optional.empty();
     }
     Properties parsed = Properties.of(text.get());
-    boolean isOfKafka = !Collections.disjoint(parsed.byName().keySet(), SIGNS);
+    boolean isOfKafka = !Collections.disjoint(parsed.byName().keySet(), KAFKA_NODE_PROPERTIES);
     return isOfKafka ? Optional.of(parsed) : Optional.empty();
   }
 }

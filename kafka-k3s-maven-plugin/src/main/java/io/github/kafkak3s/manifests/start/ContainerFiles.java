@@ -153,7 +153,7 @@ public record ContainerFiles(
         for (Map.Entry<String, ConfigKey> key : keys.entrySet()) {
           // Skip other pods' files. With one file per pod, the cost would be quadratic in the
           // replica count.
-          if (!subPath.isEmpty() || !pod.isOfDistantPod(key.getKey())) {
+          if (!subPath.isEmpty() || !pod.belongsToOtherHighOrdinalPod(key.getKey())) {
             file(key.getKey(), key.getValue());
           }
         }

@@ -71,7 +71,7 @@ public record ContainerScript(String text, ScriptRun run) {
         Command whole = Command.ofContainer(
             line.stream().map(word -> ShellText.of(word.text())).toList(),
             line.isEmpty() ? container.place() : line.get(0).place());
-        if (holds(whole.text(), words)) {
+        if (containsAll(whole.text(), words)) {
           of(container, line)
               .ifPresentOrElse(script -> add(script, words, calls), () -> calls.add(whole));
         }
@@ -84,7 +84,7 @@ public record ContainerScript(String text, ScriptRun run) {
             .flatMap(name -> set.find("ConfigMap", workload.object().namespace(), name))
             .map(object -> object.node().scalarsAt("data"))
             .ifPresent(texts -> texts.stream()
-                .filter(text -> holds(text.text(), words))
+                .filter(text -> containsAll(text.text(), words))
                 .forEach(text -> add(ofFile(container, text), words, calls)));
       }
     }
@@ -93,12 +93,12 @@ public record ContainerScript(String text, ScriptRun run) {
 
   private static void add(ContainerScript script, String[] words, List<Command> calls) {
     script.run().commands().stream()
-        .filter(command -> holds(command.text(), words))
+        .filter(command -> containsAll(command.text(), words))
         .forEach(calls::add);
   }
 
   /** Returns whether a text contains all the given strings. */
-  public static boolean holds(String text, String... words) {
+  public static boolean containsAll(String text, String... words) {
     return Stream.of(words).allMatch(text::contains);
   }
 

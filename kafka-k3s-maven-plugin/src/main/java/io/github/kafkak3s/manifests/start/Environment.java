@@ -44,7 +44,7 @@ public final class Environment {
   /**
    * Returns whether a script unsets a variable, including variables set by Kubernetes or the image.
    */
-  public boolean takesAway(String name) {
+  public boolean isUnsetByScript(String name) {
     return unset.contains(name) && !variables.containsKey(name);
   }
 

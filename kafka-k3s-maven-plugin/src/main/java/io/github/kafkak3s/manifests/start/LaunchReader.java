@@ -139,7 +139,7 @@ final class LaunchReader {
    */
   private void runVariables() {
     Map<String, Variable> set = new LinkedHashMap<>();
-    KafkaImage image = BrokerDetector.contract(container, environment);
+    KafkaImage image = BrokerDetector.imageFamily(container, environment);
     for (Variable command : environment.all()) {
       Optional<String> name = image.setByCommand(command.name());
       if (name.isPresent() && !command.value().orElse("?").isBlank()) {
@@ -442,7 +442,7 @@ final class LaunchReader {
         ? containerFiles.mayHold(path)
             || !pod.workload().isReadOnly(mount.get()) && !isAbsent(path)
             || mount.get().path().equals(path)
-        : container.image().kafka().mayHold(path) || path.startsWith("/var/");
+        : container.image().kafka().mayContain(path) || path.startsWith("/var/");
     return path.startsWith("/") && !files.containsKey(path) && !mayBeThere && writesNothing;
   }
 

@@ -97,7 +97,7 @@ public final class Placeholders {
    * Resolves references as the author intended. References to the pod's variables are replaced by
    * their values, and any other reference becomes an unknown part.
    */
-  public static ShellText meant(ShellText text, Environment environment) {
+  public static ShellText resolveAsIntended(ShellText text, Environment environment) {
     String raw = text.raw();
     List<Reference> references = in(raw);
     if (references.isEmpty()) {

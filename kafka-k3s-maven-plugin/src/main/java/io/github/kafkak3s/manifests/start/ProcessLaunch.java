@@ -97,7 +97,7 @@ public record ProcessLaunch(
   }
 
   /** Returns whether the whole command could be analyzed. */
-  public boolean isFollowed() {
+  public boolean isFullyAnalyzed() {
     return kind != Kind.UNKNOWN && unresolved.isEmpty();
   }
 }

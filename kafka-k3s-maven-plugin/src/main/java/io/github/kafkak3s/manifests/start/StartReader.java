@@ -28,7 +28,7 @@ public final class StartReader {
       """.split(" "));
 
   /** Variables that only brokers and controllers use. */
-  private static final Set<String> SERVERS_OWN = Set.of(
+  private static final Set<String> NODE_VARIABLES = Set.of(
       "KAFKA_PROCESS_ROLES",
       "KAFKA_ADVERTISED_LISTENERS",
       "KAFKA_CONTROLLER_QUORUM_VOTERS",
@@ -86,7 +86,7 @@ public final class StartReader {
         List<ProcessLaunch> launches = new ArrayList<>(inits);
         launches.add(launch);
         unresolved.addAll(launch.unresolved());
-        KafkaImage image = BrokerDetector.contract(container, launch.environment());
+        KafkaImage image = BrokerDetector.imageFamily(container, launch.environment());
         boolean isCertain = isKafka
             && (launch.kind() == ProcessLaunch.Kind.SERVER
                 || launch.kind() == ProcessLaunch.Kind.ENTRYPOINT);
@@ -121,7 +121,7 @@ public final class StartReader {
           launch.original(file.getValue()).ifPresent(key -> copies.put(file.getValue(), key));
         }
       }
-      boolean isHarmless = launch.isFollowed()
+      boolean isHarmless = launch.isFullyAnalyzed()
           && (!launch.scripts().isEmpty() || HARMLESS.contains(launch.program().program()));
       if (!isHarmless) {
         for (Container.Mount mount : container.mounts()) {
@@ -150,12 +150,14 @@ public final class StartReader {
             || !launch.program().displayName().isEmpty()
                 && !BrokerDetector.isOther(container.image());
       case UNKNOWN ->
-        isToldToServe(container)
+        hasNodeVariables(container)
             || isImageOfKafka(container.image()) && !BrokerDetector.usesTools(launch)
             || mentionsKafka(launch) && !BrokerDetector.isOther(container.image());
       // Another program in the image may start Kafka, such as a Python launcher.
       case OTHER ->
-        launch.scripts().isEmpty() && isImageOfKafka(container.image()) && isToldToServe(container);
+        launch.scripts().isEmpty()
+            && isImageOfKafka(container.image())
+            && hasNodeVariables(container);
     };
   }
 
@@ -166,7 +168,7 @@ public final class StartReader {
   }
 
   private static boolean isNamedKafka(Container container) {
-    return isToldToServe(container) || isImageOfKafka(container.image());
+    return hasNodeVariables(container) || isImageOfKafka(container.image());
   }
 
   private static boolean isImageOfKafka(ImageRef image) {
@@ -179,9 +181,9 @@ public final class StartReader {
    * Returns whether a container sets variables that identify it as a Kafka node, regardless of its
    * image.
    */
-  private static boolean isToldToServe(Container container) {
+  private static boolean hasNodeVariables(Container container) {
     for (YamlNode variable : container.node().itemsAt("env")) {
-      if (SERVERS_OWN.contains(variable.textAt("name"))) {
+      if (NODE_VARIABLES.contains(variable.textAt("name"))) {
         return true;
       }
     }

@@ -29,11 +29,11 @@ public record BaseCommit(Map<String, String> environment) {
       "BUILDKITE_PULL_REQUEST_BASE_BRANCH");
 
   /** Variables that indicate a CI build. */
-  private static final List<String> SERVERS =
+  private static final List<String> CI_VARIABLES =
       List.of("CI", "JENKINS_URL", "TF_BUILD", "TEAMCITY_VERSION", "CODEBUILD_BUILD_ID");
 
   /** Advice for fetching the full Git history, keyed by a pattern for the CI system's variables. */
-  private static final Map<String, String> HISTORY = Map.of(
+  private static final Map<String, String> HISTORY_ADVICE = Map.of(
       "GITHUB_(ACTIONS|BASE_REF)", "Set fetch-depth: 0 in the step of actions/checkout",
       "GITLAB_CI|CI_MERGE_REQUEST_.*", "Set the variable GIT_DEPTH: 0 in .gitlab-ci.yml",
       "TF_BUILD", "Set fetchDepth: 0 in the step checkout");
@@ -43,9 +43,9 @@ public record BaseCommit(Map<String, String> environment) {
   private static final Pattern COMMIT = Pattern.compile("(?!0+$)[0-9a-f]{40,64}");
 
   /** Returns whether this build runs in CI. */
-  public boolean isOnServer() {
+  public boolean isCiBuild() {
     return find().isPresent()
-        || SERVERS.stream()
+        || CI_VARIABLES.stream()
             .flatMap(name -> value(name).stream())
             .anyMatch(value -> !value.equals("false"));
   }
@@ -108,7 +108,7 @@ public record BaseCommit(Map<String, String> environment) {
    * Returns advice for fetching the full Git history on the current CI system, or an empty string.
    */
   public String historyAdvice() {
-    for (Map.Entry<String, String> server : HISTORY.entrySet()) {
+    for (Map.Entry<String, String> server : HISTORY_ADVICE.entrySet()) {
       if (environment.keySet().stream().anyMatch(name -> name.matches(server.getKey()))) {
         return server.getValue();
       }

@@ -44,9 +44,9 @@ public record ChangedFiles(Map<String, Optional<String>> before, String problem)
 
   static ChangedFiles of(Git git, String revision, String history) {
     try {
-      Git.Answer repository = git.ask("rev-parse", "--is-shallow-repository");
+      Git.Result repository = git.run("rev-parse", "--is-shallow-repository");
       if (repository.text().isEmpty()) {
-        return unknown(refusal(repository.errors()));
+        return unknown(describeGitError(repository.errors()));
       }
       String fetch = history.isEmpty()
           ? fetch(revision, repository.text().get().strip().equals("true"))
@@ -62,7 +62,7 @@ public record ChangedFiles(Map<String, Optional<String>> before, String problem)
       if (ancestor.isEmpty()) {
         return unknown("the clone does not have the merge base of the branches. " + fetch);
       }
-      Git.Answer difference = difference(git, ancestor.get());
+      Git.Result difference = difference(git, ancestor.get());
       return difference
           .text()
           .map(text -> new ChangedFiles(parse(text), ""))
@@ -77,7 +77,7 @@ public record ChangedFiles(Map<String, Optional<String>> before, String problem)
     return new ChangedFiles(Map.of(), problem);
   }
 
-  private static String refusal(String errors) {
+  private static String describeGitError(String errors) {
     Matcher owner = OWNER.matcher(errors);
     if (owner.find()) {
       return "the files belong to another user, so Git refuses them. Run in this job, before Maven: "
@@ -101,8 +101,8 @@ public record ChangedFiles(Map<String, Optional<String>> before, String problem)
     return errors.lines().findFirst().orElse("git has failed");
   }
 
-  private static Git.Answer difference(Git git, String commit) throws IOException {
-    return git.ask(
+  private static Git.Result difference(Git git, String commit) throws IOException {
+    return git.run(
         "-c",
         "core.quotePath=false",
         "-c",
@@ -137,7 +137,7 @@ public record ChangedFiles(Map<String, Optional<String>> before, String problem)
         file = (old.equals(NONE) ? line.substring(NEW_NAME.length()) : old).substring(2);
         before.put(file, old.equals(NONE) ? Optional.empty() : Optional.of(""));
       } else if (hunk.matches()) {
-        String text = old(lines, count(hunk.group(1)), count(hunk.group(2)));
+        String text = readOldText(lines, count(hunk.group(1)), count(hunk.group(2)));
         before.computeIfPresent(file, (name, none) -> none.map(empty -> text));
       }
     }
@@ -148,7 +148,7 @@ public record ChangedFiles(Map<String, Optional<String>> before, String problem)
     return lines == null ? 1 : Integer.parseInt(lines);
   }
 
-  private static String old(Iterator<String> lines, int removed, int added) {
+  private static String readOldText(Iterator<String> lines, int removed, int added) {
     StringBuilder text = new StringBuilder();
     int old = removed;
     int now = added;

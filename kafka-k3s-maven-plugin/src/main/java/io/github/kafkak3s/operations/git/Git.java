@@ -22,14 +22,14 @@ record Git(List<String> program, Path directory) {
    * @param text the standard output, or empty if the command failed
    * @param errors the standard error
    */
-  record Answer(Optional<String> text, String errors) {}
+  record Result(Optional<String> text, String errors) {}
 
   /**
    * Runs a Git command.
    *
    * @throws IOException if Git is not installed
    */
-  Answer ask(String... arguments) throws IOException {
+  Result run(String... arguments) throws IOException {
     List<String> command = new ArrayList<>(program);
     command.addAll(List.of(arguments));
     ProcessBuilder git = new ProcessBuilder(command).directory(directory.toFile());
@@ -42,7 +42,7 @@ record Git(List<String> program, Path directory) {
         CompletableFuture.supplyAsync(() -> text(process.getErrorStream()));
     String text = text(process.getInputStream());
     try {
-      return new Answer(
+      return new Result(
           process.waitFor() == 0 ? Optional.of(text) : Optional.empty(), errors.join());
     } catch (InterruptedException e) {
       Thread.currentThread().interrupt();
@@ -56,7 +56,7 @@ record Git(List<String> program, Path directory) {
    */
   Optional<String> line(String... arguments) {
     try {
-      return ask(arguments).text().map(String::strip).filter(text -> !text.isEmpty());
+      return run(arguments).text().map(String::strip).filter(text -> !text.isEmpty());
     } catch (IOException e) {
       return Optional.empty();
     }

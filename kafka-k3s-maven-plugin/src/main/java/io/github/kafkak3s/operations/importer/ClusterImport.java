@@ -35,7 +35,7 @@ public final class ClusterImport {
   private static final int MAX_TRIED_REPLICAS = 32;
 
   /** Matches the JSON pointers of optional fields. Settings and topics match individually. */
-  private static final Pattern SPARE = Pattern.compile("/metadata/namespace"
+  private static final Pattern OPTIONAL_FIELDS = Pattern.compile("/metadata/namespace"
       + "|/spec/(clusterId|metadataVersion|image|(config|topics|users)/[^/]+)"
       + "|/spec/topics/[^/]+/(partitions|replicationFactor|config/[^/]+)"
       + "|/spec/nodePools/[^/]+/(config/[^/]+|resources|heap|zone|storage/class|"
@@ -90,7 +90,7 @@ public final class ClusterImport {
       }
     }
     removeRejected(draft);
-    KafkaYamlDraft shortest = shorten(draft);
+    KafkaYamlDraft shortest = removeDefaults(draft);
     replicas.forEach((path, pods) -> shortest.put(pods, path));
     header.forEach(line -> shortest.remark(line, List.of()));
     return shortest.text();
@@ -102,7 +102,7 @@ public final class ClusterImport {
       Map<List<String>, Finding> refused = new LinkedHashMap<>();
       for (Finding finding : check.apply(draft.text())) {
         if (finding.severity() == Severity.ERROR) {
-          spare(finding.place().pointer())
+          enclosingOptionalField(finding.place().pointer())
               .filter(path -> draft.at(path) != null)
               .ifPresent(path -> refused.merge(path, finding, ClusterImport::moreImportant));
         }
@@ -110,7 +110,7 @@ public final class ClusterImport {
       if (refused.isEmpty()) {
         return;
       }
-      refused.forEach((path, finding) -> leaveOut(path, finding, draft));
+      refused.forEach((path, finding) -> replaceWithComment(path, finding, draft));
     }
   }
 
@@ -119,7 +119,7 @@ public final class ClusterImport {
     return other.rule().equals(InputRules.PLAIN_SECRET) ? other : one;
   }
 
-  private static void leaveOut(List<String> path, Finding finding, KafkaYamlDraft draft) {
+  private static void replaceWithComment(List<String> path, Finding finding, KafkaYamlDraft draft) {
     String name = path.get(path.size() - 1);
     Object value = draft.at(path);
     draft.remove(path);
@@ -139,9 +139,9 @@ public final class ClusterImport {
   }
 
   /** Returns the path of the nearest optional field at or above a JSON pointer. */
-  private static Optional<List<String>> spare(String pointer) {
+  private static Optional<List<String>> enclosingOptionalField(String pointer) {
     for (int end = pointer.length(); end > 0; end = pointer.lastIndexOf('/', end - 1)) {
-      if (SPARE.matcher(pointer.substring(0, end)).matches()) {
+      if (OPTIONAL_FIELDS.matcher(pointer.substring(0, end)).matches()) {
         return Optional.of(JsonPointer.tokens(pointer.substring(0, end)));
       }
     }
@@ -149,7 +149,7 @@ public final class ClusterImport {
   }
 
   /** Returns a draft without the values whose removal does not change the compiled cluster. */
-  private KafkaYamlDraft shorten(KafkaYamlDraft draft) {
+  private KafkaYamlDraft removeDefaults(KafkaYamlDraft draft) {
     KafkaYamlDraft shortest = draft;
     Optional<ManifestModel> whole = compiler.apply(draft.text());
     for (List<String> path : draft.leaves()) {
@@ -199,7 +199,7 @@ public final class ClusterImport {
               .catalogue()
               .broker(name)
               .filter(option -> value.indexOf('$') < 0 && option.problem(value).isEmpty())
-              .map(option -> option.shown(value))
+              .map(option -> option.normalize(value))
               .orElse(value));
     }
     return options;

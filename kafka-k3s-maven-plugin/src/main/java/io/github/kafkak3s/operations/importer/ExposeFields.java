@@ -35,7 +35,7 @@ final class ExposeFields {
       Optional<ListenerAddress> advertised = broker.listeners().stream()
           .filter(listener -> listener.name().equals(access.listener().name()))
           .flatMap(listener -> listener.advertised().stream())
-          .filter(each -> isOutside(each.host()))
+          .filter(each -> isExternalHost(each.host()))
           .findFirst();
       if (type.isEmpty() || advertised.isEmpty() || broker.nodeId().isEmpty()) {
         return Map.of();
@@ -77,14 +77,14 @@ final class ExposeFields {
    * @param isEncrypted whether the listener has TLS; external access without TLS is rejected
    *     (KK8001)
    */
-  static String open(String access, boolean isEncrypted) {
+  static String unexposedListenerRemark(String access, boolean isEncrypted) {
     return "Only pods can connect to the external listener " + access + ". Add "
         + (isEncrypted ? "" : "tls, authentication and ")
         + "expose, with the host that its clients connect to.";
   }
 
   /** Returns whether a host can be resolved outside of Kubernetes. */
-  private static boolean isOutside(String host) {
+  private static boolean isExternalHost(String host) {
     return switch (HostForm.of(host)) {
       case IPV4, IPV6 -> true;
       case NAME -> host.contains(".") && !host.contains(".svc");

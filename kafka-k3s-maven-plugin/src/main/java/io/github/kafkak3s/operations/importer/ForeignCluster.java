@@ -48,10 +48,10 @@ public record ForeignCluster(
       int port,
       SecurityProtocol protocol,
       List<String> mechanisms,
-      boolean wantsCertificate,
+      boolean requiresClientCertificate,
       String certificate,
       Map<String, Object> expose,
-      String openAccess) {
+      String unsupportedAccess) {
     /**
      * Returns whether the listener gets TLS in kafka.yaml. SASL listeners always do, because
      * kafka.yaml requires TLS for authentication.
@@ -65,19 +65,19 @@ public record ForeignCluster(
     }
 
     boolean isAuthenticated() {
-      return isSasl() || wantsCertificate;
+      return isSasl() || requiresClientCertificate;
     }
 
     /** Describes the security settings that the listener's clients use. */
-    String client() {
+    String describeClientSecurity() {
       return protocol
           + (mechanisms.isEmpty() ? "" : " with " + String.join(", ", mechanisms))
-          + (wantsCertificate && !isSasl() ? " with a certificate" : "");
+          + (requiresClientCertificate && !isSasl() ? " with a certificate" : "");
     }
   }
 
   /** Returns a copy with the given source location. */
-  public ForeignCluster in(String other) {
+  public ForeignCluster withLocation(String other) {
     return new ForeignCluster(
         name, namespace, other, fields, nodes, listeners, users, topics, remarks);
   }

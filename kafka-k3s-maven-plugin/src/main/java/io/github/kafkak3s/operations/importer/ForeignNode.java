@@ -16,7 +16,7 @@ import java.util.Set;
  * @param shape the properties that it shares with other nodes in its pool
  * @param options the explicitly configured Kafka settings, keyed by name
  */
-record ForeignNode(String home, int id, Shape shape, Map<String, String> options) {
+record ForeignNode(String workloadName, int id, Shape shape, Map<String, String> options) {
   /**
    * The properties that all nodes in a pool share.
    *
@@ -80,7 +80,7 @@ record ForeignNode(String home, int id, Shape shape, Map<String, String> options
     }
 
     /** Returns a disk whose data cannot be reused, with a comment that gives the reason. */
-    static Disk lost(String reason) {
+    static Disk notReusable(String reason) {
       return unknown(reason + ": " + COPY_TOPICS);
     }
   }

@@ -126,9 +126,9 @@ final class KafkaYamlComposer {
    * same. A pool from several workloads is named after the cluster or its role.
    */
   private String name(List<ForeignNode> nodes, boolean isOnly) {
-    String home = nodes.get(0).home();
+    String home = nodes.get(0).workloadName();
     String start = cluster.name() + "-";
-    if (nodes.stream().allMatch(node -> node.home().equals(home))) {
+    if (nodes.stream().allMatch(node -> node.workloadName().equals(home))) {
       return home.startsWith(start) ? home.substring(start.length()) : home;
     }
     Set<Role> roles = nodes.get(0).shape().roles();
@@ -179,8 +179,8 @@ final class KafkaYamlComposer {
         return;
       }
       if (name.matches(CLASS_OPTION)
-          && !hasOwnImage()
-          && all.stream().anyMatch(PluggableClasses::hasForeign)) {
+          && !hasCustomImage()
+          && all.stream().anyMatch(PluggableClasses::hasThirdPartyClass)) {
         draft.remark(
             "Left out: " + name + ": " + String.join(", ", all)
                 + " (Kafka has no such class, and would not start; an image of your own can have it)",
@@ -207,7 +207,7 @@ final class KafkaYamlComposer {
    * Returns whether the image is from a registry other than Docker Hub, and so may contain custom
    * classes.
    */
-  private boolean hasOwnImage() {
+  private boolean hasCustomImage() {
     return cluster.fields().get("image") instanceof Map<?, ?> image
         && String.valueOf(image.get("repository")).matches("(?!docker\\.io/)[^/]*[.:][^/]*/.*");
   }
@@ -241,13 +241,13 @@ final class KafkaYamlComposer {
     for (ForeignListener listener : cluster.listeners()) {
       boolean isExposed = !listener.expose().isEmpty();
       if (isExposed || !isDefault) {
-        int port = isExposed ? free(listener.port(), taken) : listener.port();
+        int port = isExposed ? reservePort(listener.port(), taken) : listener.port();
         String name = names.add(name(listener)) ? name(listener) : "CLIENT_" + port;
         draft.put(fields(listener, port, isTls), SPEC, LISTENERS, name);
       }
     }
-    ofNodes("REPLICATION", "brokers", BROKERS + offset, ports, taken);
-    ofNodes("CONTROLLER", "controllers", CONTROLLERS + offset, ports, taken);
+    moveInternalListener("REPLICATION", "brokers", BROKERS + offset, ports, taken);
+    moveInternalListener("CONTROLLER", "controllers", CONTROLLERS + offset, ports, taken);
   }
 
   private Map<String, Object> fields(ForeignListener listener, int port, boolean isTls) {
@@ -272,7 +272,7 @@ final class KafkaYamlComposer {
    * Reserves the wanted port. If it is taken, reserves the first free port above the compiler's
    * defaults.
    */
-  private static int free(int wanted, Set<Integer> taken) {
+  private static int reservePort(int wanted, Set<Integer> taken) {
     int port = wanted;
     for (int next = CONTROLLERS + TLS_OFFSET + 1; taken.contains(port); next++) {
       port = next;
@@ -282,10 +282,10 @@ final class KafkaYamlComposer {
   }
 
   /** Moves the replication or controller listener if a client listener uses its default port. */
-  private void ofNodes(
+  private void moveInternalListener(
       String name, String purpose, int usual, Set<Integer> ofClients, Set<Integer> taken) {
     if (ofClients.contains(usual)) {
-      draft.put(free(usual, taken), SPEC, LISTENERS, name, "port");
+      draft.put(reservePort(usual, taken), SPEC, LISTENERS, name, "port");
       draft.put(purpose, SPEC, LISTENERS, name, "for");
     }
   }

@@ -24,14 +24,15 @@ final class KafkaYamlDraft {
     boolean isEmpty =
         value == null || value.equals("") || value.equals(Map.of()) || value.equals(List.of());
     if (!isEmpty) {
-      below(tree, path.subList(0, path.size() - 1)).put(path.get(path.size() - 1), copied(value));
+      getOrCreateMap(tree, path.subList(0, path.size() - 1))
+          .put(path.get(path.size() - 1), copied(value));
     }
   }
 
   /** Adds a map that is kept even when empty, such as a topic declaration. */
   void declare(Map<String, Object> value, List<String> path) {
     declared.add(path);
-    Map<String, Object> map = below(tree, path);
+    Map<String, Object> map = getOrCreateMap(tree, path);
     value.forEach((key, inner) -> map.put(key, copied(inner)));
   }
 
@@ -107,7 +108,7 @@ final class KafkaYamlDraft {
   }
 
   @SuppressWarnings("unchecked")
-  private static Map<String, Object> below(Map<String, Object> tree, List<String> path) {
+  private static Map<String, Object> getOrCreateMap(Map<String, Object> tree, List<String> path) {
     Map<String, Object> map = tree;
     for (String key : path) {
       map = (Map<String, Object>) map.computeIfAbsent(key, name -> new LinkedHashMap<>());

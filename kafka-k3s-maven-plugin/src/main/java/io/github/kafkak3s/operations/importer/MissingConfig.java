@@ -49,7 +49,7 @@ record MissingConfig(Map<String, Set<String>> uses, Set<String> files, Set<Strin
             .forEach(each -> missing.add(each, node));
         node.container().mounts().stream()
             .filter(mount -> DISKS.contains(pod.volumeSource(mount.volume())))
-            .filter(mount -> !node.isForRecords(mount))
+            .filter(mount -> !node.isDataMount(mount))
             .forEach(mount -> missing.onDisks.add(mount.path()));
       }
     }
@@ -63,7 +63,7 @@ record MissingConfig(Map<String, Set<String>> uses, Set<String> files, Set<Strin
       Optional<Mount> mount = node.container().mounts().stream()
           .filter(each -> use.equals("the volume " + each.volume()))
           .findFirst();
-      if (mount.isEmpty() || isSecret && holdsKeys(mount.get(), node)) {
+      if (mount.isEmpty() || isSecret && containsKeystore(mount.get(), node)) {
         return;
       }
       files.add(mount.get().path());
@@ -86,7 +86,7 @@ record MissingConfig(Map<String, Set<String>> uses, Set<String> files, Set<Strin
   }
 
   /** Returns whether a mount contains Kafka's keystore or truststore. */
-  private static boolean holdsKeys(Mount mount, KafkaNode node) {
+  private static boolean containsKeystore(Mount mount, KafkaNode node) {
     return node.declared().all().stream()
         .filter(option -> option.name().matches(".*store\\.(location|filename)"))
         .map(option -> option.name().endsWith("filename")
@@ -96,7 +96,7 @@ record MissingConfig(Map<String, Set<String>> uses, Set<String> files, Set<Strin
   }
 
   /** Returns whether a setting gets its value from a missing ConfigMap or Secret. */
-  boolean holds(NodeOption option) {
+  boolean supplies(NodeOption option) {
     return option
         .variable()
         .filter(variable ->

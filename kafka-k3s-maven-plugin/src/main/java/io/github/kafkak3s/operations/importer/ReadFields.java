@@ -33,7 +33,7 @@ final class ReadFields {
   /**
    * Returns the value at a path and marks its whole subtree as read. Returns null if there is none.
    */
-  YamlNode whole(YamlNode from, String... path) {
+  YamlNode consume(YamlNode from, String... path) {
     YamlNode value = from == null ? null : from.at(path);
     if (value != null) {
       read.add(value);
@@ -43,7 +43,7 @@ final class ReadFields {
 
   /** Returns the map at a path as strings and marks it as read. */
   Map<String, String> texts(YamlNode from, String... path) {
-    return K8sObject.texts(whole(from, path));
+    return K8sObject.texts(consume(from, path));
   }
 
   /**

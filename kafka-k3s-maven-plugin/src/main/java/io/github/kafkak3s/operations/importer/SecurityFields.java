@@ -65,7 +65,7 @@ final class SecurityFields {
     }
     return listeners.stream()
         .filter(listener -> {
-          boolean isOpen = !listener.openAccess().isEmpty();
+          boolean isOpen = !listener.unsupportedAccess().isEmpty();
           if ((isAuthenticated || hasUsers) && hasAuthorizer && !listener.isAuthenticated()) {
             remarks.accept(
                 "Left out: " + listener.name() + ", port " + listener.port()
@@ -78,7 +78,7 @@ final class SecurityFields {
             remarks.accept(
                 "Left out: "
                     + (isOpen
-                        ? "the external listener " + listener.openAccess()
+                        ? "the external listener " + listener.unsupportedAccess()
                         : listener.name() + " with expose: "
                             + CommentedYaml.inline(listener.expose()))
                     + " (KK8001: external clients without authentication)",
@@ -86,7 +86,9 @@ final class SecurityFields {
             return false;
           }
           if (isOpen) {
-            remarks.accept(ExposeFields.open(listener.openAccess(), true), LISTENERS);
+            remarks.accept(
+                ExposeFields.unexposedListenerRemark(listener.unsupportedAccess(), true),
+                LISTENERS);
           }
           return true;
         })
@@ -122,7 +124,10 @@ final class SecurityFields {
     if (listener.isAuthenticated() && !isSame) {
       remarks.accept(
           "The clients of %s used %s; here they need SASL_SSL with %s."
-              .formatted(listener.name(), listener.client(), String.join(" or ", mechanisms)),
+              .formatted(
+                  listener.name(),
+                  listener.describeClientSecurity(),
+                  String.join(" or ", mechanisms)),
           LISTENERS);
     }
   }

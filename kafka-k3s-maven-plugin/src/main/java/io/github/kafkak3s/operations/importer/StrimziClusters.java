@@ -31,7 +31,7 @@ final class StrimziClusters {
   private static final List<String> SPEC = List.of("spec");
 
   /** The size of the node id range reserved for each pool, so that pools can scale up. */
-  private static final int IDS_OF_POOL = 100;
+  private static final int IDS_PER_POOL = 100;
 
   private static final int IMAGE_USER = 1001;
 
@@ -76,13 +76,13 @@ final class StrimziClusters {
   private ForeignCluster read() {
     Map<String, Object> fields = new LinkedHashMap<>();
     fields.put("version", version());
-    fields.put("metadataVersion", running("kafkaMetadataVersion", "metadataVersion"));
+    fields.put("metadataVersion", statusOrSpecValue("kafkaMetadataVersion", "metadataVersion"));
     String id = kafka.node().textAt("status", "clusterId");
     fields.put("clusterId", ClusterIds.problem(id).isEmpty() ? id : "");
-    REPLACED.forEach(path -> source.whole(kafka.node().at("spec"), path.toArray(String[]::new)));
+    REPLACED.forEach(path -> source.consume(kafka.node().at("spec"), path.toArray(String[]::new)));
     List<ForeignNode> nodes = nodes();
     YamlNode authorization = spec.at("authorization");
-    List<K8sObject> declared = ours("KafkaUser");
+    List<K8sObject> declared = ownedObjects("KafkaUser");
     StrimziListeners read = new StrimziListeners(source, nodes, this::remark);
     List<ForeignListener> listeners = SecurityFields.put(
         read.read(spec),
@@ -95,7 +95,7 @@ final class StrimziClusters {
     Map<String, Map<String, Object>> users = Map.of();
     if (fields.get("authentication") instanceof String authentication) {
       users = new StrimziUsers(source).read(authentication, authorization, declared);
-      declared.forEach(user -> nameUnread(user, List.of("spec", "users", user.name())));
+      declared.forEach(user -> remarkUnreadFields(user, List.of("spec", "users", user.name())));
     } else if (!declared.isEmpty()) {
       remark(
           "Left out, since no listener had authentication: the users %s."
@@ -103,12 +103,12 @@ final class StrimziClusters {
                   String.join(", ", declared.stream().map(K8sObject::name).toList())),
           List.of("spec", "users"));
     }
-    if (source.whole(kafka.node(), "spec", "kafkaExporter") != null) {
+    if (source.consume(kafka.node(), "spec", "kafkaExporter") != null) {
       remark("For an exporter write metrics: {}.", SPEC);
     }
     Map<String, Map<String, Object>> topics = topics();
-    nameUnread(kafka, SPEC);
-    UnsupportedObjects.sentence(others()).ifPresent(text -> remark(text, List.of("")));
+    remarkUnreadFields(kafka, SPEC);
+    UnsupportedObjects.formatRemark(others()).ifPresent(text -> remark(text, List.of("")));
     return new ForeignCluster(
         kafka.name(),
         kafka.namespace(),
@@ -122,7 +122,7 @@ final class StrimziClusters {
   }
 
   /** Adds a comment that lists the unread fields of an object. */
-  private void nameUnread(K8sObject object, List<String> path) {
+  private void remarkUnreadFields(K8sObject object, List<String> path) {
     List<String> unread = source.unread(object.node().at("spec"));
     if (!unread.isEmpty()) {
       remark(
@@ -133,14 +133,14 @@ final class StrimziClusters {
   }
 
   /** Returns the value from the resource's status if present, or else from its spec. */
-  private String running(String ofStatus, String ofSpec) {
+  private String statusOrSpecValue(String ofStatus, String ofSpec) {
     String written = source.text(spec, ofSpec);
     String running = kafka.node().textAt("status", ofStatus);
     return running.isEmpty() ? written : running;
   }
 
   private String version() {
-    String version = running("kafkaVersion", "version");
+    String version = statusOrSpecValue("kafkaVersion", "version");
     Optional<KafkaRelease> release = KafkaReleases.find(version);
     KafkaRelease nearest = release.orElseGet(() -> KafkaReleases.nearest(version));
     if (release.isEmpty()) {
@@ -155,7 +155,7 @@ final class StrimziClusters {
 
   private List<ForeignNode> nodes() {
     Map<String, String> options = source.texts(spec, "config");
-    List<K8sObject> pools = ours("KafkaNodePool");
+    List<K8sObject> pools = ownedObjects("KafkaNodePool");
     List<ForeignNode> nodes = new ArrayList<>();
     if (pools.isEmpty()) {
       remark(
@@ -170,8 +170,8 @@ final class StrimziClusters {
     for (int i = 0; i < pools.size(); i++) {
       K8sObject pool = pools.get(i);
       if (pool.node().at("spec") instanceof YamlMap fields) {
-        add(pool.name(), fields, ids(pool, i * IDS_OF_POOL), options, nodes);
-        nameUnread(pool, List.of("spec", "nodePools"));
+        add(pool.name(), fields, ids(pool, i * IDS_PER_POOL), options, nodes);
+        remarkUnreadFields(pool, List.of("spec", "nodePools"));
       }
     }
     return nodes;
@@ -210,7 +210,7 @@ final class StrimziClusters {
     YamlNode resources = pool.at("resources") == null ? spec : pool;
     String heap = source.text(pool, "jvmOptions", "-Xmx");
     String heapOfAll = source.text(spec, "jvmOptions", "-Xmx");
-    source.whole(pool, "jvmOptions", "-Xms");
+    source.consume(pool, "jvmOptions", "-Xms");
     Shape shape = new Shape(
         roles,
         disk(pool, pool == spec ? "" : "kafka-log<id>"),
@@ -220,7 +220,7 @@ final class StrimziClusters {
         MemoryFields.heap("-Xmx" + (heap.isEmpty() ? heapOfAll : heap)),
         "",
         PodFields.of(pool.at("template", "pod")));
-    PodFields.NAMES.forEach(name -> source.whole(pool, "template", "pod", name));
+    PodFields.NAMES.forEach(name -> source.consume(pool, "template", "pod", name));
     int replicas = Digits.number(source.text(pool, "replicas"), 4);
     for (int i = 0; i < replicas && nodes.size() < MAX_NODES; i++) {
       nodes.add(new ForeignNode(home, ids.applyAsInt(i), shape, options));
@@ -240,13 +240,14 @@ final class StrimziClusters {
             ? storage.itemsAt("volumes")
             : List.of(storage);
     volumes.forEach(volume -> {
-      List.of("id", "type", "kraftMetadata", "class").forEach(field -> source.whole(volume, field));
+      List.of("id", "type", "kraftMetadata", "class")
+          .forEach(field -> source.consume(volume, field));
       if (volume.textAt("deleteClaim").equals("false")) {
-        source.whole(volume, "deleteClaim");
+        source.consume(volume, "deleteClaim");
       }
     });
     if (volumes.isEmpty() || !volumes.get(0).textAt("type").equals("persistent-claim")) {
-      return Disk.lost("The records were not on a PersistentVolume (KK6008)");
+      return Disk.notReusable("The records were not on a PersistentVolume (KK6008)");
     }
     return Disk.of(
         volumes.stream().map(volume -> source.text(volume, "size")).toList(),
@@ -257,7 +258,7 @@ final class StrimziClusters {
 
   private Map<String, Map<String, Object>> topics() {
     Map<String, Map<String, Object>> topics = new LinkedHashMap<>();
-    for (K8sObject object : ours("KafkaTopic")) {
+    for (K8sObject object : ownedObjects("KafkaTopic")) {
       Map<String, Object> topic = new LinkedHashMap<>();
       copy(object.node(), "partitions", "partitions", topic);
       copy(object.node(), "replicas", "replicationFactor", topic);
@@ -271,7 +272,7 @@ final class StrimziClusters {
       String written = source.text(object.node(), "spec", "topicName");
       String name = written.isEmpty() ? object.name() : written;
       topics.put(name, topic);
-      nameUnread(object, List.of("spec", "topics", name));
+      remarkUnreadFields(object, List.of("spec", "topics", name));
     }
     return topics;
   }
@@ -284,7 +285,7 @@ final class StrimziClusters {
   }
 
   /** Returns the objects of a kind whose {@code strimzi.io/cluster} label names this cluster. */
-  private List<K8sObject> ours(String kind) {
+  private List<K8sObject> ownedObjects(String kind) {
     return set.ofKind(kind).stream()
         .filter(object -> object.group().equals(GROUP)
             && kafka.name().equals(object.labels().get(OWNER))

@@ -20,7 +20,7 @@ import java.util.stream.Collectors;
  * Reads the listeners of a Strimzi {@code Kafka} resource, including their advertised addresses.
  */
 final class StrimziListeners {
-  private static final Set<String> INSIDE = Set.of("internal", "cluster-ip");
+  private static final Set<String> INTERNAL_TYPES = Set.of("internal", "cluster-ip");
   private static final int HTTPS = 443;
   private static final List<String> ADDRESS =
       List.of("broker", "host", "advertisedHost", "advertisedPort", "nodePort");
@@ -43,11 +43,11 @@ final class StrimziListeners {
       String type = source.text(listener, "type");
       int port = Digits.number(source.text(listener, "port"), 5);
       String login = listener.textAt("authentication", "type");
-      same(login).ifPresent(same -> source.whole(listener, "authentication", "type"));
+      toAuthentication(login).ifPresent(same -> source.consume(listener, "authentication", "type"));
       boolean isSasl = !login.isEmpty() && !login.equals("tls");
       boolean isEncrypted = source.text(listener, "tls").equals("true") || login.equals("tls");
       SecurityProtocol protocol = SecurityProtocol.of(isEncrypted, isSasl);
-      boolean isInside = INSIDE.contains(type);
+      boolean isInside = INTERNAL_TYPES.contains(type);
       String addresses = isInside ? "" : addresses(listener);
       Map<String, Object> expose = isInside ? Map.of() : expose(listener, type, addresses);
       if (port > 0) {
@@ -76,7 +76,7 @@ final class StrimziListeners {
         || !own.textAt("key").equals("tls.key")) {
       return "";
     }
-    source.whole(listener, "configuration", "brokerCertChainAndKey");
+    source.consume(listener, "configuration", "brokerCertChainAndKey");
     return own.textAt("secretName");
   }
 
@@ -108,7 +108,7 @@ final class StrimziListeners {
                   "clientId",
                   "jwksEndpointUri",
                   "userNameClaim")
-              .forEach(field -> source.whole(authentication, field));
+              .forEach(field -> source.consume(authentication, field));
         }
         return oauth;
       }
@@ -117,7 +117,7 @@ final class StrimziListeners {
   }
 
   /** Maps a Strimzi authentication type to its kafka.yaml equivalent. */
-  static Optional<String> same(String type) {
+  static Optional<String> toAuthentication(String type) {
     return switch (type) {
       case "tls" -> Optional.of("mutual-tls");
       case "scram-sha-512" -> Optional.of(type);
@@ -173,7 +173,7 @@ final class StrimziListeners {
       places.add(0, listener.at("configuration", "bootstrap"));
     }
     for (YamlNode place : places) {
-      ADDRESS.forEach(field -> source.whole(place, field));
+      ADDRESS.forEach(field -> source.consume(place, field));
       String address = ADDRESS.stream()
           .skip(1)
           .map(place::textAt)

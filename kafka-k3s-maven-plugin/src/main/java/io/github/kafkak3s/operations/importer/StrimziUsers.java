@@ -34,13 +34,13 @@ final class StrimziUsers {
     for (K8sObject user : users) {
       Map<String, Object> fields = new LinkedHashMap<>();
       String type = user.node().textAt("spec", "authentication", "type");
-      if (StrimziListeners.same(type).filter(authentication::equals).isPresent()) {
-        source.whole(user.node(), "spec", "authentication", "type");
+      if (StrimziListeners.toAuthentication(type).filter(authentication::equals).isPresent()) {
+        source.consume(user.node(), "spec", "authentication", "type");
       }
       if (authorization == null) {
         fields.put("superUser", true);
       } else {
-        source.whole(user.node(), "spec", "authorization", "type");
+        source.consume(user.node(), "spec", "authorization", "type");
         user.node().itemsAt("spec", "authorization", "acls").forEach(acl -> add(acl, fields));
         UserAcls.limitGroups(fields);
       }
@@ -48,7 +48,7 @@ final class StrimziUsers {
       source
           .texts(user.node(), "spec", "quotas")
           .forEach((name, value) ->
-              quotas.put(UserAcls.words(name, "_"), KafkaYamlComposer.typed(value)));
+              quotas.put(UserAcls.splitCamelCase(name, "_"), KafkaYamlComposer.typed(value)));
       if (!quotas.isEmpty()) {
         fields.put("quotas", quotas);
       }
@@ -58,7 +58,7 @@ final class StrimziUsers {
       for (YamlNode superUser : authorization.itemsAt("superUsers")) {
         String name = UserAcls.user(superUser.textAt());
         if (NAME.matcher(name).matches()) {
-          source.whole(superUser);
+          source.consume(superUser);
           all.computeIfAbsent(name, each -> new LinkedHashMap<>()).put("superUser", true);
         }
       }
@@ -67,17 +67,17 @@ final class StrimziUsers {
   }
 
   private void add(YamlNode acl, Map<String, Object> fields) {
-    String resource = UserAcls.words(source.text(acl, "resource", "type"), "-");
+    String resource = UserAcls.splitCamelCase(source.text(acl, "resource", "type"), "-");
     String name = source.text(acl, "resource", "name");
     String pattern =
         source.text(acl, "resource", "patternType").equals("prefix") ? name + "*" : name;
     List<String> operations = new ArrayList<>();
     acl.itemsAt("operations")
-        .forEach(each -> operations.add(UserAcls.words(source.text(each), "-")));
+        .forEach(each -> operations.add(UserAcls.splitCamelCase(source.text(each), "-")));
     // Strimzi before 0.32 supports only this singular field.
     String single = source.text(acl, "operation");
     if (!single.isEmpty()) {
-      operations.add(UserAcls.words(single, "-"));
+      operations.add(UserAcls.splitCamelCase(single, "-"));
     }
     boolean isDenied = source.text(acl, "type").equals("deny");
     UserAcls.add(resource, pattern, operations, isDenied, source.text(acl, "host"), fields);

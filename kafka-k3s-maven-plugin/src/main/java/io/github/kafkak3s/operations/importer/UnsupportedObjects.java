@@ -42,14 +42,15 @@ final class UnsupportedObjects {
       """.split(" "));
 
   /** Matches commands of init containers that only prepare disks or configuration, or wait. */
-  private static final String PREPARING =
+  private static final String SETUP_COMMANDS =
       "cat|chmod|chown|cp|find|kafka-storage(\\.sh)?|ls|mkdir|mv|nc|nslookup|rm|sed|sleep|touch|tr";
 
-  private static final String OF_TOOLS =
+  private static final String TOOL_ANNOTATIONS =
       "(kubectl\\.kubernetes\\.io|checksum|prometheus\\.io)/.*|kompose\\..*|rollme";
 
   /** Matches the variables that Kafka's start scripts, the images or the JVM read. */
-  private static final String READ = "(KAFKA|JMX|_?JAVA|JDK|LOG)_.*|TZ|EXTRA_ARGS|CLASSPATH";
+  private static final String RUNTIME_VARIABLES =
+      "(KAFKA|JMX|_?JAVA|JDK|LOG)_.*|TZ|EXTRA_ARGS|CLASSPATH";
 
   /** Matches the variables that kafka.yaml fields replace, and passwords. */
   private static final String TRANSLATED = "KAFKA_HEAP_OPTS|KAFKA_CREATE_TOPICS.*|.*_CLUSTER_ID"
@@ -59,7 +60,7 @@ final class UnsupportedObjects {
       + "|org\\.apache\\.kafka\\.sasl\\.oauthbearer\\.allowed\\.urls)=\\S+\\s*";
 
   /** Names that look like Kafka settings but come from variables that only the image uses. */
-  static final Set<String> NO_OPTIONS =
+  static final Set<String> IMAGE_ONLY_SETTINGS =
       Set.of("create.topics", "create.topics.separator", "jmx.hostname", "jmx.port");
 
   private UnsupportedObjects() {}
@@ -80,21 +81,21 @@ final class UnsupportedObjects {
     Set<String> left = new LinkedHashSet<>();
     cluster.nodes().stream()
         .filter(node -> node.index() == 0)
-        .forEach(node -> left.addAll(ofPods(node)));
+        .forEach(node -> left.addAll(unsupportedPodSettings(node)));
     bundle.set().objects().stream()
         .filter(object -> !replaced.contains(object) && !REPLACED.contains(object.kind()))
         .filter(object -> K8sObject.maybeSameNamespace(object.namespace(), cluster.namespace()))
         .forEach(object -> left.add(object.displayName()));
-    return sentence(List.copyOf(left));
+    return formatRemark(List.copyOf(left));
   }
 
   /** Returns the unsupported containers, fields, annotations and variables of a Kafka pod. */
-  private static List<String> ofPods(KafkaNode node) {
+  private static List<String> unsupportedPodSettings(KafkaNode node) {
     List<String> left = new ArrayList<>();
     for (ContainerRun run : node.runs()) {
       boolean isReplaced = run.container().image().equals(node.container().image())
           || run.commands().stream()
-              .allMatch(command -> command.program().known().orElse("").matches(PREPARING));
+              .allMatch(command -> command.program().known().orElse("").matches(SETUP_COMMANDS));
       if (run.isInit() && !isReplaced) {
         left.add("init container " + run.container().name());
       }
@@ -103,7 +104,7 @@ final class UnsupportedObjects {
     left.addAll(fields(pod));
     left.addAll(fields(pod.at("affinity")));
     K8sObject.texts(node.workload().template().at("metadata", "annotations")).keySet().stream()
-        .filter(name -> !name.matches(OF_TOOLS))
+        .filter(name -> !name.matches(TOOL_ANNOTATIONS))
         .forEach(name -> left.add("annotation " + name));
     for (Container container : node.workload().containers()) {
       if (!container.equals(node.container())) {
@@ -112,13 +113,14 @@ final class UnsupportedObjects {
     }
     Set<String> used = node.usedVariables();
     node.declared().all().stream()
-        .filter(option -> !NO_OPTIONS.contains(option.name()))
+        .filter(option -> !IMAGE_ONLY_SETTINGS.contains(option.name()))
         .flatMap(option -> option.variable().stream())
         .forEach(variable -> used.add(variable.name()));
     node.environment().all().stream()
         .filter(variable -> !variable.value().orElse("").matches(LOGIN))
         .map(Variable::name)
-        .filter(name -> name.matches(READ) && !name.matches(TRANSLATED) && !used.contains(name))
+        .filter(name ->
+            name.matches(RUNTIME_VARIABLES) && !name.matches(TRANSLATED) && !used.contains(name))
         .forEach(name -> left.add("variable " + name));
     return left;
   }
@@ -140,7 +142,7 @@ final class UnsupportedObjects {
   }
 
   /** Formats a list of unsupported items as a comment. Returns empty for an empty list. */
-  static Optional<String> sentence(List<String> left) {
+  static Optional<String> formatRemark(List<String> left) {
     if (left.isEmpty()) {
       return Optional.empty();
     }

@@ -91,7 +91,7 @@ final class UserAcls {
    * Converts camel case to lower-case words with a separator, such as {@code producerByteRate} to
    * {@code producer_byte_rate}.
    */
-  static String words(String text, String between) {
+  static String splitCamelCase(String text, String between) {
     return INNER_CAPITAL.matcher(text).replaceAll(between).toLowerCase(Locale.ROOT);
   }
 }

@@ -98,7 +98,8 @@ final class UserCalls {
    */
   private static List<String> operations(Command command, String resource) {
     List<String> operations = new ArrayList<>();
-    values(command, "--operation").forEach(name -> operations.add(UserAcls.words(name, "-")));
+    values(command, "--operation")
+        .forEach(name -> operations.add(UserAcls.splitCamelCase(name, "-")));
     String shown = command.text() + " ";
     boolean isProducer = shown.contains("--producer ");
     boolean isConsumer = shown.contains("--consumer ");

@@ -55,7 +55,8 @@ final class WorkloadListeners {
       inside = reachable;
     }
     List<NodeListener> clients = inside.stream()
-        .filter(listener -> !broker.isBetweenBrokers(listener) || isServed(broker, listener))
+        .filter(
+            listener -> !broker.isBetweenBrokers(listener) || hasClientService(broker, listener))
         .toList();
     List<ForeignListener> listeners = new ArrayList<>();
     for (NodeListener listener : clients.isEmpty() ? inside.isEmpty() ? all : inside : clients) {
@@ -67,7 +68,7 @@ final class WorkloadListeners {
       if (expose.isEmpty() && inside.isEmpty()) {
         boolean isEncrypted =
             access.listener().protocol().map(SecurityProtocol::isEncrypted).orElse(true);
-        remarks.accept(ExposeFields.open(name, isEncrypted), LISTENERS);
+        remarks.accept(ExposeFields.unexposedListenerRemark(name, isEncrypted), LISTENERS);
       } else {
         listeners.add(listener(broker, access.listener(), expose, expose.isEmpty() ? name : ""));
       }
@@ -78,7 +79,7 @@ final class WorkloadListeners {
   /**
    * Returns whether a non-headless Service targets a listener, which indicates that clients use it.
    */
-  private boolean isServed(KafkaNode broker, NodeListener listener) {
+  private boolean hasClientService(KafkaNode broker, NodeListener listener) {
     return bundle.servicesOf(broker.workload()).stream()
         .filter(service -> !service.isHeadless())
         .flatMap(service -> service.ports().stream())

@@ -125,7 +125,7 @@ final class WorkloadNodes {
   private Disk disk(KafkaNode node) {
     List<LogDirectory> all = node.logDirectories();
     List<LogDirectory> ofRecords = all.stream()
-        .filter(directory -> !directory.fact().name().equals("metadata.log.dir"))
+        .filter(directory -> !directory.option().name().equals("metadata.log.dir"))
         .toList();
     if (ofRecords.isEmpty()
         && node.workload().object().node().at(CLAIMS) instanceof YamlMap claim) {
@@ -135,12 +135,13 @@ final class WorkloadNodes {
     if (ofRecords.isEmpty() || !ofRecords.stream().allMatch(LogDirectory::isPersistent)) {
       boolean isHidden =
           ofRecords.stream().anyMatch(directory -> directory.hiddenBy().isPresent());
-      return Disk.lost("The records were not on a PersistentVolume (%s)"
+      return Disk.notReusable("The records were not on a PersistentVolume (%s)"
           .formatted(isHidden ? "KK6010" : "KK6008"));
     }
     if (node.isController() && all.size() > ofRecords.size()) {
-      return Disk.lost("The metadata log was in a directory of its own, so that a new cluster"
-          + " cannot reuse the volumes");
+      return Disk.notReusable(
+          "The metadata log was in a directory of its own, so that a new cluster"
+              + " cannot reuse the volumes");
     }
     Map<YamlNode, LogDirectory> volumes = new LinkedHashMap<>();
     ofRecords.forEach(directory ->
@@ -203,12 +204,12 @@ final class WorkloadNodes {
           || isSecretFile && known.isEmpty();
       if (!fact.isWritten()
           || fact.name().endsWith(JaasSource.OPTION)
-          || UnsupportedObjects.NO_OPTIONS.contains(fact.name())) {
+          || UnsupportedObjects.IMAGE_ONLY_SETTINGS.contains(fact.name())) {
         continue;
       }
       if (fact.value().isPresent() && !isSecret) {
         options.put(fact.name(), fact.value().get());
-      } else if (!missing.holds(fact)
+      } else if (!missing.supplies(fact)
           && (fact.name().equals(RACK) || ComputedOptions.fieldFor(fact.name()).isEmpty())) {
         remarks.accept(
             "Left out: " + fact.name()

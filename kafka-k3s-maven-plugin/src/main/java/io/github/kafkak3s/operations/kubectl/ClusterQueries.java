@@ -48,7 +48,7 @@ public interface ClusterQueries {
    * Returns the output of {@code nproc}, {@code /proc/loadavg} and the files {@code cpu.pressure}
    * and {@code cpu.stat} of a container.
    */
-  QueryResult processorTime(String pod, String container);
+  QueryResult cpuStats(String pod, String container);
 
   /**
    * Describes the queried cluster, for example {@code context k3s}. Returns an empty string for

@@ -58,8 +58,9 @@ public final class Kubectl implements ClusterQueries {
    * Prints CPU statistics. The last file is the cgroup v1 replacement for the two cgroup v2 files
    * before it.
    */
-  private static final String NUMBERS = "nproc; cat /proc/loadavg /sys/fs/cgroup/cpu.pressure"
-      + " /sys/fs/cgroup/cpu.stat /sys/fs/cgroup/cpu/cpu.stat";
+  private static final String CPU_STATS_SCRIPT =
+      "nproc; cat /proc/loadavg /sys/fs/cgroup/cpu.pressure"
+          + " /sys/fs/cgroup/cpu.stat /sys/fs/cgroup/cpu/cpu.stat";
 
   private static final int LOG_LINES = 2000;
 
@@ -206,8 +207,8 @@ public final class Kubectl implements ClusterQueries {
   }
 
   @Override
-  public QueryResult processorTime(String pod, String container) {
-    return call(List.of("exec", pod, "-c", container, "--", "sh", "-c", NUMBERS));
+  public QueryResult cpuStats(String pod, String container) {
+    return call(List.of("exec", pod, "-c", container, "--", "sh", "-c", CPU_STATS_SCRIPT));
   }
 
   @Override
@@ -223,7 +224,8 @@ public final class Kubectl implements ClusterQueries {
   private QueryResult call(Duration reserve, String input, List<String> arguments) {
     Duration timeout =
         end.map(time -> Duration.between(Instant.now(), time)).orElse(limit).minus(reserve);
-    String late = "kubectl " + arguments.get(0) + QueryResult.LATE + limit.toSeconds() + " s";
+    String late =
+        "kubectl " + arguments.get(0) + QueryResult.TIMEOUT_MESSAGE + limit.toSeconds() + " s";
     if (timeout.isNegative()) {
       return QueryResult.none(late);
     }

@@ -13,15 +13,15 @@ public record QueryResult(String text, String error) {
   /** Matches kubectl's debug lines, such as {@code E1221 03:10:00.000000 12 memcache.go:265] …}. */
   private static final Pattern DEBUG_LINE = Pattern.compile("[EWI][0-9]{4} .*\\.go:[0-9]+].*");
 
-  static final String LATE = " did not respond within ";
+  static final String TIMEOUT_MESSAGE = " did not respond within ";
 
   public static QueryResult none(String error) {
     return new QueryResult("", error);
   }
 
   /** Returns whether the query timed out. */
-  public boolean isLate() {
-    return error.contains(LATE);
+  public boolean isTimeout() {
+    return error.contains(TIMEOUT_MESSAGE);
   }
 
   public boolean isEmpty() {

@@ -86,7 +86,7 @@ public record SavedAnswers(Path directory) implements ClusterQueries {
   }
 
   @Override
-  public QueryResult processorTime(String pod, String container) {
+  public QueryResult cpuStats(String pod, String container) {
     return read("cpu/" + pod + ".txt");
   }
 

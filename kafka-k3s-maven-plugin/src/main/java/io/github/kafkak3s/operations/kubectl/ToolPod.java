@@ -38,8 +38,8 @@ public record ToolPod(String pod, String container, String tool, String options)
         return listener
             .protocol()
             .filter(protocol -> !protocol.isSasl())
-            .map(
-                protocol -> of(node, address, protocol.isEncrypted() ? encrypted(node) : TIMEOUTS));
+            .map(protocol ->
+                of(node, address, protocol.isEncrypted() ? tlsOptions(node) : TIMEOUTS));
       }
     }
     return Optional.empty();
@@ -60,7 +60,7 @@ public record ToolPod(String pod, String container, String tool, String options)
   }
 
   /** Returns TLS client properties that authenticate with the broker's own certificate. */
-  private static String encrypted(KafkaNode node) {
+  private static String tlsOptions(KafkaNode node) {
     StringJoiner options = new StringJoiner("\n", TIMEOUTS + "security.protocol=SSL\n", "\n");
     List<NodeOption> used = node.declared().all().stream()
         .filter(fact -> fact.name().startsWith("ssl.") || fact.name().startsWith("config.provider"))
@@ -70,7 +70,7 @@ public record ToolPod(String pod, String container, String tool, String options)
         .filter(fact -> fact.name().indexOf("password") < 0 || fact.raw().contains("${"))
         .toList();
     used.forEach(fact -> options.add(fact.name() + "="
-        + (fact.name().endsWith(".allowed.paths") ? read(fact.raw(), used) : fact.raw())));
+        + (fact.name().endsWith(".allowed.paths") ? usedPaths(fact.raw(), used) : fact.raw())));
     return options.toString();
   }
 
@@ -78,7 +78,7 @@ public record ToolPod(String pod, String container, String tool, String options)
    * Filters an allowed-paths list to the paths that the settings use. Kafka rejects missing paths,
    * such as a new listener's certificate in a pod that has not restarted yet.
    */
-  private static String read(String paths, List<NodeOption> options) {
+  private static String usedPaths(String paths, List<NodeOption> options) {
     return Stream.of(paths.split(","))
         .filter(path -> options.stream().anyMatch(each -> each.raw().contains(":" + path.strip())))
         .collect(Collectors.joining(","));

@@ -18,7 +18,7 @@ final class PageNames {
   private static final String LABEL = "kafka-k3s/cluster";
 
   /** The number of pods in the runbooks' example cluster. */
-  private static final int DOCS = 3;
+  private static final int EXAMPLE_POD_COUNT = 3;
 
   private final CommittedManifests cluster;
   private final Workload first;
@@ -38,10 +38,10 @@ final class PageNames {
     List<String> controllers = new ArrayList<>();
     cluster.controllers().forEach(node -> controllers.add(node.podName()));
     // Pad a small cluster with the names that its pods would have after scaling up.
-    for (int i = controllers.size(); i < DOCS; i++) {
+    for (int i = controllers.size(); i < EXAMPLE_POD_COUNT; i++) {
       controllers.add(first.podName(i));
     }
-    String problem = failed.orElse(controllers.get(DOCS - 1));
+    String problem = failed.orElse(controllers.get(EXAMPLE_POD_COUNT - 1));
     KafkaNode healthy = brokers.stream()
         .filter(node -> !node.podName().equals(problem))
         .findFirst()

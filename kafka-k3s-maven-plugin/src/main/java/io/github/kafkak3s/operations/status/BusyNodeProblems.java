@@ -29,11 +29,11 @@ record BusyNodeProblems(StatusContext context, KafkaState kafka) {
         && running.stream().noneMatch(this::isSlow)) {
       return List.of();
     }
-    Map<PodState, CompletableFuture<Optional<ProcessorTime>>> answers = new LinkedHashMap<>();
-    running.forEach(pod -> answers.put(pod, Background.run(() -> processorTime(pod))));
-    Map<PodState, ProcessorTime> slow = new LinkedHashMap<>();
+    Map<PodState, CompletableFuture<Optional<CpuStats>>> answers = new LinkedHashMap<>();
+    running.forEach(pod -> answers.put(pod, Background.run(() -> cpuStats(pod))));
+    Map<PodState, CpuStats> slow = new LinkedHashMap<>();
     answers.forEach((pod, answer) ->
-        answer.join().filter(ProcessorTime::isShort).ifPresent(time -> slow.put(pod, time)));
+        answer.join().filter(CpuStats::isStarved).ifPresent(time -> slow.put(pod, time)));
     List<String> nodes = slow.keySet().stream()
         .filter(pod -> !slow.get(pod).isThrottled())
         .map(PodState::nodeName)
@@ -44,19 +44,19 @@ record BusyNodeProblems(StatusContext context, KafkaState kafka) {
       String cause = time.isThrottled() ? "CPU limit" : "busy nodes";
       Problem own =
           Causes.of(context, cause, Phrase.counted("node", nodes)).of(List.of(pod.name()));
-      Problem all = problems.getOrDefault(cause, own).with(own).seen(pod.name() + ": " + time);
+      Problem all = problems.getOrDefault(cause, own).merge(own).seen(pod.name() + ": " + time);
       problems.put(cause, timeout(pod).map(all::seen).orElse(all));
     });
     return List.copyOf(problems.values());
   }
 
   /** Queries a pod's CPU wait and throttling statistics. */
-  private Optional<ProcessorTime> processorTime(PodState pod) {
+  private Optional<CpuStats> cpuStats(PodState pod) {
     return context
         .committed()
         .node(pod.name())
-        .flatMap(node -> ProcessorTime.of(
-            context.queries().processorTime(pod.name(), node.container().name()).text()));
+        .flatMap(node -> CpuStats.of(
+            context.queries().cpuStats(pod.name(), node.container().name()).text()));
   }
 
   /**
@@ -74,6 +74,8 @@ record BusyNodeProblems(StatusContext context, KafkaState kafka) {
 
   /** Returns the last probe event of an unready pod, if that probe timed out. */
   private Optional<Event> timeout(PodState pod) {
-    return context.lastProbe(pod).filter(probe -> !pod.isReady() && ProcessProblems.isLate(probe));
+    return context
+        .lastProbe(pod)
+        .filter(probe -> !pod.isReady() && ProcessProblems.isProbeTimeout(probe));
   }
 }

@@ -16,15 +16,15 @@ final class Causes {
    * Returns the problem for a named template, substituting the values for {@code $1} to {@code $9}.
    */
   static Problem of(StatusContext context, String name, Object... values) {
-    return of(context::word, name, values);
+    return of(context::placeholderValue, name, values);
   }
 
   static Problem of(UnaryOperator<String> words, String name, Object... values) {
     YamlMap row = (YamlMap) TABLE.at(name);
-    UnaryOperator<String> text = key -> KnownError.filled(row.textAt(key), List.of(values), words);
+    UnaryOperator<String> text = key -> KnownError.expand(row.textAt(key), List.of(values), words);
     String severity = row.entries().iterator().next().name();
     return Problem.error(text.apply(severity))
-        .as(Severity.valueOf(severity.toUpperCase(Locale.ROOT)))
+        .withSeverity(Severity.valueOf(severity.toUpperCase(Locale.ROOT)))
         .effect(text.apply("happens"))
         .help(text.apply("help"))
         .rule(row.textAt("rule"));

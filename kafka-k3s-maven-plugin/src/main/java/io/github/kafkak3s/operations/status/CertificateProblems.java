@@ -23,7 +23,7 @@ record CertificateProblems(StatusContext context) {
   /** The rule about certificates and keys that Kafka cannot read. */
   static final String UNUSABLE = "KK5019";
 
-  private static final Duration NOTICE = Duration.ofDays(60);
+  private static final Duration EXPIRY_WARNING_PERIOD = Duration.ofDays(60);
 
   /**
    * The validity period of the current certificate of a cert-manager Certificate.
@@ -77,7 +77,7 @@ record CertificateProblems(StatusContext context) {
 
   private Optional<Problem> refused(CertificateInUse certificate, String secret) {
     String expiry = (certificate.end().isBefore(context.time()) ? "expired on " : "expires on ")
-        + Times.shown(certificate.end());
+        + Times.format(certificate.end());
     return certificate
         .refusal()
         .map(reason -> Causes.of(context, "refused certificate", secret, reason, expiry)
@@ -93,7 +93,9 @@ record CertificateProblems(StatusContext context) {
     Duration quarter = Duration.between(certificate.start(), certificate.end()).dividedBy(4);
     boolean isOfCertManager = context.certificates().stream()
         .anyMatch(each -> each.node().textAt("spec", "secretName").equals(secret));
-    if (isOfCertManager || left.compareTo(quarter) > 0 || left.compareTo(NOTICE) > 0) {
+    if (isOfCertManager
+        || left.compareTo(quarter) > 0
+        || left.compareTo(EXPIRY_WARNING_PERIOD) > 0) {
       return Optional.empty();
     }
     return Optional.of(notRenewed("The certificate in Secret " + secret, certificate.end())
@@ -103,8 +105,8 @@ record CertificateProblems(StatusContext context) {
 
   private Problem notRenewed(String certificate, Instant end) {
     return end.isBefore(context.time())
-        ? Problem.error(certificate + " expired on " + Times.shown(end))
-        : Problem.warning(certificate + " is not renewed and expires on " + Times.shown(end));
+        ? Problem.error(certificate + " expired on " + Times.format(end))
+        : Problem.warning(certificate + " is not renewed and expires on " + Times.format(end));
   }
 
   private String secretAt(String directory) {
@@ -128,11 +130,11 @@ record CertificateProblems(StatusContext context) {
       return Optional.of(Causes.of(context, "older certificate").of(older));
     }
     if (end.isBefore(context.time())) {
-      return KnownError.in("kafka", "NotAfter: " + Times.shown(end), context::word);
+      return KnownError.match("kafka", "NotAfter: " + Times.format(end), context::placeholderValue);
     }
-    return end.isAfter(context.time().plus(NOTICE))
+    return end.isAfter(context.time().plus(EXPIRY_WARNING_PERIOD))
         ? Optional.empty()
-        : Optional.of(Causes.of(context, "expiring certificate", Times.shown(end)));
+        : Optional.of(Causes.of(context, "expiring certificate", Times.format(end)));
   }
 
   private Optional<Problem> notRenewed(K8sObject certificate, Validity validity) {
@@ -153,19 +155,19 @@ record CertificateProblems(StatusContext context) {
   private Optional<Problem> outdated(K8sObject certificate, Validity validity) {
     String secret = certificate.node().textAt("spec", "secretName");
     List<PodState> pods = context.pods().stream()
-        .filter(pod -> pod.needed("Secret").contains(secret) && !pod.reloadsCertificates())
+        .filter(pod -> pod.requiredObjects("Secret").contains(secret) && !pod.reloadsCertificates())
         .filter(pod -> pod.runningSince().filter(validity.start()::isAfter).isPresent())
         .toList();
-    String together = new PodDeletion(context).withExpired(pods);
+    String together = new PodDeletion(context).restartTogether(pods);
     return pods.stream()
         .map(pod -> validity.endFor(pod.runningSince().orElseThrow()))
         .min(Comparator.naturalOrder())
         .map(end -> Causes.of(
             context,
             end.isBefore(context.time()) ? "expired in pods" : "expiring in pods",
-            Times.shown(end),
+            Times.format(end),
             certificate.displayName(),
-            Times.shown(validity.start()),
+            Times.format(validity.start()),
             together))
         .map(problem -> problem.of(PodState.names(pods)));
   }

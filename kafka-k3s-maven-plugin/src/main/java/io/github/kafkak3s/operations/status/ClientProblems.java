@@ -15,7 +15,7 @@ import java.util.stream.Stream;
 /** Reports clients that the brokers reject because of a wrong password or missing ACLs. */
 record ClientProblems(StatusContext context) {
   private static final int MIN_ATTEMPTS = 3;
-  private static final Duration MEMORY = Duration.ofMinutes(10);
+  private static final Duration LOOKBACK = Duration.ofMinutes(10);
 
   /** Group 1 of this pattern and of {@code DENIED} is the client address. */
   private static final Pattern PASSWORD = Pattern.compile("Failed authentication with"
@@ -36,24 +36,24 @@ record ClientProblems(StatusContext context) {
         .anyMatch(pod ->
             pod.phase().equals("Pending") && !pod.isFailing() && context.isNew(pod.object(), 10));
     return context.pods().stream()
-        .flatMap(pod -> context.log(pod).since(context.time().minus(MEMORY), sign))
+        .flatMap(pod -> context.log(pod).since(context.time().minus(LOOKBACK), sign))
         .sorted(Comparator.comparing(Line::time))
         .collect(
             Collectors.groupingBy(line -> line.found().group(1), TreeMap::new, Collectors.toList()))
         .values()
         .stream()
-        .filter(attempts -> !isMended(attempts))
+        .filter(attempts -> !hasRecovered(attempts))
         .map(explain)
         .map(each -> isApplying
-            ? each.as(Severity.INFO).help("wait: users and ACLs are being applied")
+            ? each.withSeverity(Severity.INFO).help("wait: users and ACLs are being applied")
             : each);
   }
 
   private Problem denied(List<Line> attempts) {
     Line last = attempts.get(attempts.size() - 1);
-    return KnownError.in("authorizer", last.found().group(), context::word)
+    return KnownError.match("authorizer", last.found().group(), context::placeholderValue)
         .orElseThrow()
-        .as(attempts.size() < MIN_ATTEMPTS ? Severity.WARNING : Severity.ERROR)
+        .withSeverity(attempts.size() < MIN_ATTEMPTS ? Severity.WARNING : Severity.ERROR)
         .of(List.of(name(last)), "is not authorized")
         .seen(last.time(), last.found().group());
   }
@@ -61,7 +61,7 @@ record ClientProblems(StatusContext context) {
   private Problem password(List<Line> attempts) {
     Line last = attempts.get(attempts.size() - 1);
     return Problem.warning("Kafka rejects the password of a client")
-        .as(attempts.size() < MIN_ATTEMPTS ? Severity.INFO : Severity.WARNING)
+        .withSeverity(attempts.size() < MIN_ATTEMPTS ? Severity.INFO : Severity.WARNING)
         .of(List.of(name(last)), attempts.size() == 1 ? "could not connect" : "cannot connect")
         .seen(last.time(), last.found().group(2))
         .help(context.committed().provisioners().stream()
@@ -77,7 +77,7 @@ record ClientProblems(StatusContext context) {
    * the provisioner has completed since then, or if the next retry is overdue. The estimate allows
    * for a crashing pod's back-off doubling.
    */
-  private boolean isMended(List<Line> attempts) {
+  private boolean hasRecovered(List<Line> attempts) {
     Instant last = attempts.get(attempts.size() - 1).time();
     Duration pause = Duration.ZERO;
     for (int i = 1; i < attempts.size(); i++) {

@@ -15,10 +15,10 @@ public final class ClusterUnreachableException extends Exception {
 
   /** Creates an exception that explains a failed query. */
   public static ClusterUnreachableException of(QueryResult answer) {
-    String error = Problem.shown(answer.lastError());
+    String error = Problem.printable(answer.lastError());
     return new ClusterUnreachableException(
         "The cluster cannot be queried" + (error.isEmpty() ? "" : ": " + error),
-        KnownError.in("kubectl", error, word -> error).orElseThrow().help());
+        KnownError.match("kubectl", error, word -> error).orElseThrow().help());
   }
 
   /** Returns the suggested fix, or an empty string if the message already includes it. */

@@ -93,12 +93,12 @@ public record CommittedManifests(ManifestModel bundle) {
   /** Returns the pods that run Kafka. */
   List<PodState> kafka(List<PodState> pods) {
     return pods.stream()
-        .filter(pod -> kafka().stream().anyMatch(each -> pod.isOf(each.object())))
+        .filter(pod -> kafka().stream().anyMatch(each -> pod.isOwnedBy(each.object())))
         .toList();
   }
 
   /** Returns the Deployments that do not run Kafka, such as an exporter. */
-  List<Workload> companions() {
+  List<Workload> otherDeployments() {
     return bundle.workloads().stream()
         .filter(each -> each.object().is("Deployment") && !kafka().contains(each))
         .toList();
@@ -129,14 +129,14 @@ public record CommittedManifests(ManifestModel bundle) {
     if (Workload.isStopped(workload.object())) {
       return 0;
     }
-    boolean isChanged = bundle.set().isChanged(workload.object());
+    boolean isChanged = bundle.set().hasUnknownChanges(workload.object());
     return isChanged ? LiveObjects.replicas(live) : workload.replicas();
   }
 
   /** Returns the workload that owns a pod. */
   Optional<Workload> owner(PodState pod) {
     return bundle.workloads().stream()
-        .filter(workload -> pod.isOf(workload.object()))
+        .filter(workload -> pod.isOwnedBy(workload.object()))
         .findFirst();
   }
 
@@ -165,7 +165,7 @@ public record CommittedManifests(ManifestModel bundle) {
   }
 
   /** Returns whether the manifests were generated from kafka.yaml. */
-  public boolean isOurs() {
+  public boolean isGenerated() {
     return bundle.set().objects().stream()
         .anyMatch(each -> "kafka-k3s".equals(each.labels().get(MANAGED_BY)));
   }
@@ -176,14 +176,14 @@ public record CommittedManifests(ManifestModel bundle) {
    * @param field the field to name for generated manifests
    * @param otherwise the field to name for third-party manifests
    */
-  String correct(String field, String otherwise) {
-    return isOurs()
+  String correctionHelp(String field, String otherwise) {
+    return isGenerated()
         ? "correct " + field + APPLY_EDIT
         : "correct " + otherwise + " in " + directory() + " and apply it";
   }
 
   /** Returns the command that applies the manifests. */
-  String apply() {
+  String applyCommand() {
     return "kubectl apply " + (bundle.set().kustomizations().isEmpty() ? "-f " : "-k ")
         + directory();
   }

@@ -1,7 +1,7 @@
 package io.github.kafkak3s.operations.status;
 
 import io.github.kafkak3s.operations.kubectl.QueryResult;
-import io.github.kafkak3s.operations.status.KafkaState.Names;
+import io.github.kafkak3s.operations.status.KafkaState.DnsState;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -56,10 +56,10 @@ record CoreDnsPods(boolean isKnown, List<Pod> pods) {
   Optional<Problem> problem(KubernetesNodes nodes, KafkaState kafka, UnaryOperator<String> words) {
     boolean isAvailable =
         !isKnown || pods.stream().anyMatch(pod -> pod.isReady() && isUp(nodes, pod.node()));
-    if (isAvailable || kafka.names() == Names.RESOLVED) {
+    if (isAvailable || kafka.names() == DnsState.RESOLVED) {
       // The cluster may use a DNS server other than CoreDNS.
-      return kafka.names() == Names.UNRESOLVED
-          ? KnownError.in("kafka", "UnknownHostException", words)
+      return kafka.names() == DnsState.UNRESOLVED
+          ? KnownError.match("kafka", "UnknownHostException", words)
           : Optional.empty();
     }
 

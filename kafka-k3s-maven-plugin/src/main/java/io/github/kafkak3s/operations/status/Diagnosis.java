@@ -39,7 +39,7 @@ final class Diagnosis {
     found.add(context.dnsProblem());
     found.add(network.blocking());
     found.addAll(certificates.stream().filter(Problem::isError).toList());
-    found.add(problems.ofClients().filter(each -> !found.hasRule(each.rule())));
+    found.add(problems.clientConnectionProblem().filter(each -> !found.hasRule(each.rule())));
     found.add(problems.missingVoters());
     found.add(problems.lostDisks());
     addPods(problems.joining(), !busy.isEmpty());
@@ -49,22 +49,22 @@ final class Diagnosis {
     List<Problem> ofKafka = problems.all(found.starting());
     ofKafka.stream().filter(Problem::isError).forEach(effects::add);
     found.addAll(ofKafka);
-    found.addConsequences(problems.copying());
+    found.addConsequences(problems.outOfSyncBrokers());
     found.addConsequences(new ProvisionProblems(context).all());
     if (context.pods().stream().anyMatch(PodState::isServing)) {
-      found.addAll(network.ofClients());
+      found.addAll(network.blockedClients());
       found.addAll(new ClientProblems(context).all());
     }
     found.addAbove(
         each -> effects.contains(each) || each.rule().equals(ProcessProblems.KILLED_BY_PROBE),
         busy);
     found.addConsequences(problems.slow());
-    List<Workload> companions = context.committed().companions();
+    List<Workload> companions = context.committed().otherDeployments();
     Stream<PodState> theirPods =
         companions.stream().flatMap(each -> context.live().podsOf(each.object()).stream());
     found.addConsequences(
         Stream.concat(missing(companions).stream(), theirPods.flatMap(this::ofPod))
-            .map(each -> each.isError() ? each.as(Severity.WARNING) : each)
+            .map(each -> each.isError() ? each.withSeverity(Severity.WARNING) : each)
             .toList());
     found.addAll(certificates.stream()
         .filter(each -> !found.hasRule(each.rule()) && !each.isError())
@@ -106,16 +106,16 @@ final class Diagnosis {
             .filter(each -> pod.isReady()
                 || !joining.contains(pod.name())
                     && !found.pods(each.severity()).contains(pod.name()))
-            .filter(each -> !isBusy || !each.what().equals(ProcessProblems.LATE_PROBE))
+            .filter(each -> !isBusy || !each.what().equals(ProcessProblems.PROBE_TIMEOUT_MESSAGE))
             .map(each -> pod.isReady() ? each : revisions.of(pod, each)))
         .sorted(Comparator.comparing(Problem::severity))
         .toList();
-    Optional<Problem> cause = drift.causing(failing);
+    Optional<Problem> cause = drift.driftCausingFailures(failing);
     found.add(cause);
     found.addAll(failing.stream()
         .filter(each -> cause.isEmpty() || !cause.get().pods().containsAll(each.pods()))
         .toList());
-    found.addAll(new NetworkProblems(context).ofServices());
+    found.addAll(new NetworkProblems(context).serviceProblems());
     found.addAll(revisions.held());
     found.addConsequences(revisions.inProgress());
     if (cause.isEmpty()) {

@@ -19,7 +19,7 @@ import java.util.function.Function;
  * @param isByHand whether a differing object's last applied configuration matches the commit, which
  *     indicates a manual change
  */
-record Differences(List<FieldDifference> all, boolean isByHand) {
+record Differences(List<FieldDifference> all, boolean isManualChange) {
   private static final String APPLIED = "kubectl.kubernetes.io/last-applied-configuration";
 
   /** The kinds that are always queried. */
@@ -42,7 +42,7 @@ record Differences(List<FieldDifference> all, boolean isByHand) {
           || OPTIONAL_KINDS.contains(committed.kind())
               && (context.queries().time().isPresent()
                   || !context.live().ofKind(committed.kind()).isEmpty());
-      if (!isQueried || set.isChanged(committed)) {
+      if (!isQueried || set.hasUnknownChanges(committed)) {
         continue;
       }
       Optional<K8sObject> live = context.live().find(committed);

@@ -17,7 +17,7 @@ record DriftProblems(StatusContext context, Differences differences) {
    * Returns the drift that makes pods fail now or after their next restart. If a bundle was only
    * partly applied, pods get the configuration of a different commit.
    */
-  Optional<Problem> causing(List<Problem> failing) {
+  Optional<Problem> driftCausingFailures(List<Problem> failing) {
     List<FieldDifference> configuration = differences.all().stream()
         .filter(each -> each.object().startsWith("ConfigMap ")
             && !each.field().isEmpty()
@@ -26,24 +26,24 @@ record DriftProblems(StatusContext context, Differences differences) {
         .toList();
     // These problems suggest correcting the manifests, but the cluster is not running those
     // manifests.
-    String correct = context.committed().correct("the option (config)", "the option");
+    String correct = context.committed().correctionHelp("the option (config)", "the option");
     List<Problem> victims =
         failing.stream().filter(each -> each.help().startsWith(correct)).toList();
-    boolean isInPart = context.committed().isOurs()
-        && !differences.isByHand()
+    boolean isInPart = context.committed().isGenerated()
+        && !differences.isManualChange()
         && differences.all().stream().noneMatch(each -> each.object().startsWith("StatefulSet "));
     if (!configuration.isEmpty() && (!victims.isEmpty() || isInPart)) {
       String apply = GitOps.of(context.live())
           .map(each -> each.sync() + ". If that fails, " + each.describe() + " shows why")
-          .orElse(context.committed().apply());
-      Problem problem = listed(
+          .orElse(context.committed().applyCommand());
+      Problem problem = withDifferences(
           Causes.of(context, "other ConfigMap", configuration.get(0).object(), apply),
           configuration);
       return Optional.of(
           victims.isEmpty()
               ? problem.of(PodState.names(context.pods()))
               : victims.stream()
-                  .reduce(problem, (all, each) -> all.with(each).seen(each.what()))
+                  .reduce(problem, (all, each) -> all.merge(each).seen(each.what()))
                   .effect("cannot start with it, nor can any other pod that restarts"));
     }
     boolean isMentioned = failing.stream()
@@ -53,7 +53,8 @@ record DriftProblems(StatusContext context, Differences differences) {
   }
 
   private boolean isMounted(String map) {
-    return context.pods().stream().anyMatch(pod -> pod.needed("ConfigMap").contains(map));
+    return context.pods().stream()
+        .anyMatch(pod -> pod.requiredObjects("ConfigMap").contains(map));
   }
 
   /**
@@ -75,14 +76,14 @@ record DriftProblems(StatusContext context, Differences differences) {
     }
     // Argo CD stops retrying a commit after a few attempts, so a manual sync is needed.
     return "if the cluster is to run without the policy, delete it, then run "
-        + GitOps.of(context.live()).map(GitOps::sync).orElse(context.committed().apply());
+        + GitOps.of(context.live()).map(GitOps::sync).orElse(context.committed().applyCommand());
   }
 
   /** Returns the drift that the reported problems do not already mention. */
   Optional<Problem> remaining(List<Problem> reported) {
     Optional<String> rejection = rejection();
     if (rejection.isPresent()) {
-      return Optional.of(listed(
+      return Optional.of(withDifferences(
           Causes.of(context, "rejected manifests", rejection.get(), toApply()), differences.all()));
     }
     List<FieldDifference> immutable =
@@ -92,8 +93,8 @@ record DriftProblems(StatusContext context, Differences differences) {
           .map(each -> each.object().substring("StatefulSet ".length()))
           .distinct()
           .collect(Collectors.joining(" "));
-      return Optional.of(
-          listed(Causes.of(context, "immutable field", first(immutable), workloads), immutable));
+      return Optional.of(withDifferences(
+          Causes.of(context, "immutable field", first(immutable), workloads), immutable));
     }
     List<FieldDifference> remaining = differences.all().stream()
         .filter(each -> reported.stream()
@@ -103,15 +104,16 @@ record DriftProblems(StatusContext context, Differences differences) {
     if (remaining.isEmpty()) {
       return Optional.empty();
     }
-    String keep = context.committed().isOurs()
+    String keep = context.committed().isGenerated()
         ? "kafka.yaml, run generate and commit"
         : context.committed().directory();
-    Problem problem = differences.isByHand()
+    Problem problem = differences.isManualChange()
         ? Causes.of(context, "changed by hand", first(remaining), keep)
         : GitOps.of(context.live())
-            .map(each -> Causes.of(context, "drift with GitOps", first(remaining), each.why()))
+            .map(each -> Causes.of(
+                context, "drift with GitOps", first(remaining), each.troubleshootingHint()))
             .orElseGet(() -> Causes.of(context, "drift", first(remaining)));
-    return Optional.of(listed(problem, remaining));
+    return Optional.of(withDifferences(problem, remaining));
   }
 
   /** Describes the most important difference, preferring the replica count. */
@@ -124,7 +126,7 @@ record DriftProblems(StatusContext context, Differences differences) {
     return first.object() + ": " + first.text() + (more == 0 ? "" : "; and " + more + " more");
   }
 
-  private static Problem listed(Problem problem, List<FieldDifference> differences) {
+  private static Problem withDifferences(Problem problem, List<FieldDifference> differences) {
     List<String> lines = new ArrayList<>();
     for (String object :
         differences.stream().map(FieldDifference::object).distinct().toList()) {

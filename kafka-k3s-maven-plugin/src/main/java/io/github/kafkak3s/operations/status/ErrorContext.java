@@ -22,7 +22,7 @@ import java.util.stream.Stream;
  * @param container the container name; empty if the message is about the pod itself
  */
 record ErrorContext(StatusContext context, PodState pod, String container) {
-  private static final Pattern FAR =
+  private static final Pattern VOLUME_AFFINITY_CONFLICT =
       Pattern.compile("volume node affinity conflict|PersistentVolume's node affinity");
 
   /**
@@ -39,11 +39,13 @@ record ErrorContext(StatusContext context, PodState pod, String container) {
    * {@code message} placeholder.
    */
   Optional<Problem> explain(String source, String message, String otherwise) {
-    return KnownError.in(
-        source, message, word -> word.equals("message") ? otherwise : word(word, message));
+    return KnownError.match(
+        source,
+        message,
+        word -> word.equals("message") ? otherwise : placeholderValue(word, message));
   }
 
-  private String word(String word, String message) {
+  private String placeholderValue(String word, String message) {
     int blank = word.indexOf(' ');
     String argument = word.substring(blank + 1);
     return switch (blank < 0 ? word : word.substring(0, blank)) {
@@ -52,15 +54,15 @@ record ErrorContext(StatusContext context, PodState pod, String container) {
       case "image" -> image();
       case "node" -> context.nodeOf(pod).orElse("<node>");
       case "Node" -> context.nodeOf(pod).map("Node "::concat).orElse("The node");
-      case "delete" -> new PodDeletion(context).oneOf(List.of(pod));
-      case "wipe" -> new PodDeletion(context).withDisk(pod);
+      case "delete" -> new PodDeletion(context).deleteFirstSafe(List.of(pod));
+      case "wipe" -> new PodDeletion(context).deleteWithDisk(pod);
       case "replicas" -> context.committed().owner(pod).map(Workload::replicas).orElse(1) + "";
       case "sizes" -> sizes(argument);
       case "other" -> otherReason(message);
       case "option" -> option(argument);
       case "credentials" -> credentials();
       case "secret" -> secretKeys();
-      default -> context.word(word);
+      default -> context.placeholderValue(word);
     };
   }
 
@@ -92,7 +94,7 @@ record ErrorContext(StatusContext context, PodState pod, String container) {
    */
   private static String otherReason(String message) {
     return Stream.of(message.replaceFirst(".* nodes are available: ", "").split(", "))
-        .filter(each -> !FAR.matcher(each).find())
+        .filter(each -> !VOLUME_AFFINITY_CONFLICT.matcher(each).find())
         .map(each -> " (" + each.replaceFirst("^[0-9]+ (node\\(s\\) )?", "") + ")")
         .findFirst()
         .orElse("");
@@ -148,7 +150,7 @@ record ErrorContext(StatusContext context, PodState pod, String container) {
     if (secrets.isEmpty()) {
       return "correct the image; or run " + create.formatted("registry")
           + ", and add the Secret to "
-          + (context.committed().isOurs()
+          + (context.committed().isGenerated()
               ? "spec.image.pullSecrets in kafka.yaml"
               : "the imagePullSecrets of the service account");
     }

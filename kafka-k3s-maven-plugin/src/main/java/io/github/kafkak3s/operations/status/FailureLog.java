@@ -30,7 +30,7 @@ final class FailureLog {
   private static final Pattern LOGGER = Pattern.compile(" \\([\\w.$]+\\)$");
   private static final Pattern FRAME =
       Pattern.compile("\\s+(at [^ ]+\\(.*\\)|\\.{3} [0-9]+ (more|common frames omitted))");
-  private static final Pattern THROWN =
+  private static final Pattern EXCEPTION_LINE =
       Pattern.compile("(?:Caused by: |Exception in thread \"[^\"]*\" |Suppressed: )?"
           + "((?:[a-z_][\\w$]*\\.)+[\\w$]*(?:Exception|Error|Failure))(?:: (.*))?");
 
@@ -38,7 +38,7 @@ final class FailureLog {
       Pattern.compile("(Caused by: )?org\\.apache\\.kafka\\.[\\w.$]+: .+");
 
   /** Generic exception classes whose name adds no information. */
-  private static final Pattern GENERAL = Pattern.compile(
+  private static final Pattern GENERIC_EXCEPTION = Pattern.compile(
       "(Runtime|Config|Kafka|IllegalArgument|IllegalState|IO|Execution|Completion)Exception");
 
   /** Messages that mark a fatal error, most specific first. */
@@ -51,13 +51,13 @@ final class FailureLog {
       "Shutting down because");
 
   /** Error messages from the JVM, the shell or a start script, printed before Kafka starts. */
-  private static final Pattern BEFORE_KAFKA = Pattern.compile(
+  private static final Pattern STARTUP_ERROR = Pattern.compile(
       "exec format error|Error: (?!Server)|Error occurred during initialization|Unrecognized (VM )?option|Invalid maximum"
           + "|Conflicting collector|[Nn]o such file or directory|Permission denied|Read-only file system"
           + "|: not found|is required|not set|FAILED|No space left|OutOfMemoryError|[Cc]annot |must not");
 
   /** Generic lines that a JVM prints next to the actual cause when it fails to start. */
-  private static final Pattern GENERIC =
+  private static final Pattern GENERIC_JVM_ERROR =
       Pattern.compile("Error occurred during initialization of VM|Error: (Could not create the"
           + " Java Virtual Machine|A fatal exception has).*|agent library failed to init.*"
           + "|^FATAL ERROR in native.*");
@@ -65,7 +65,7 @@ final class FailureLog {
   private static final Pattern VOTERS = Pattern.compile("\\bvoters=\\[([0-9, ]+)]");
 
   private static final Pattern TRANSITION = Pattern.compile("Completed transition to (\\w+)\\(");
-  private static final Pattern OF_TLS = Pattern.compile("ertificate|SSL|PEM|[Kk]eystore");
+  private static final Pattern TLS_ERROR = Pattern.compile("ertificate|SSL|PEM|[Kk]eystore");
 
   private static final String REJECTED_REGISTRATION =
       "returned error DUPLICATE_BROKER_REGISTRATION";
@@ -112,24 +112,26 @@ final class FailureLog {
     for (String sign : FATAL) {
       Optional<Integer> fatal = first(line -> line.contains(sign));
       if (fatal.isPresent()) {
-        return fatal.map(this::at);
+        return fatal.map(this::errorAt);
       }
     }
     Predicate<String> isPlainError = line -> !ENTRY.matcher(line).matches()
-        && (THROWN.matcher(line).matches() || BEFORE_KAFKA.matcher(line).find());
+        && (EXCEPTION_LINE.matcher(line).matches()
+            || STARTUP_ERROR.matcher(line).find());
     return first(line -> level(line).matches("ERROR|FATAL"))
-        .map(this::at)
-        .or(() -> first(line -> GENERIC.matcher(line).find()).map(this::ofJvm))
-        .or(() -> first(isPlainError).map(this::at));
+        .map(this::errorAt)
+        .or(() -> first(line -> GENERIC_JVM_ERROR.matcher(line).find()).map(this::jvmStartupCause))
+        .or(() -> first(isPlainError).map(this::errorAt));
   }
 
   /** Returns the actual cause printed next to a generic JVM startup error. */
-  private String ofJvm(int generic) {
-    String hint = GENERIC.matcher(lines.get(generic)).replaceAll("").strip();
+  private String jvmStartupCause(int generic) {
+    String hint = GENERIC_JVM_ERROR.matcher(lines.get(generic)).replaceAll("").strip();
     int after = generic + 1;
     boolean isBefore = generic > 0
-        && (after == lines.size() || GENERIC.matcher(lines.get(after)).find());
-    String cause = words(lines.get(isBefore ? generic - 1 : Math.min(after, lines.size() - 1)));
+        && (after == lines.size() || GENERIC_JVM_ERROR.matcher(lines.get(after)).find());
+    String cause =
+        maskedMessage(lines.get(isBefore ? generic - 1 : Math.min(after, lines.size() - 1)));
     return hint.startsWith("Did you mean") ? cause + ". " + hint : cause;
   }
 
@@ -138,9 +140,9 @@ final class FailureLog {
   }
 
   /** Returns the message of the root cause exception. */
-  Optional<String> innermost() {
+  Optional<String> rootCause() {
     List<String> thrown =
-        lines.stream().filter(line -> THROWN.matcher(line).matches()).toList();
+        lines.stream().filter(line -> EXCEPTION_LINE.matcher(line).matches()).toList();
     return thrown.stream()
         .filter(line -> line.startsWith("Caused by: "))
         .reduce((before, last) -> last)
@@ -205,14 +207,14 @@ final class FailureLog {
   /**
    * Returns whether a failure reason is a missing quorum, which is a symptom of another problem.
    */
-  static boolean isOfQuorum(String reason) {
+  static boolean isQuorumFailure(String reason) {
     return reason.contains("acknowledge that we are caught up")
         || reason.contains("register with the controller quorum");
   }
 
   /** Returns whether a message is about a TLS handshake, a certificate or a key. */
-  static boolean isOfTls(String message) {
-    return OF_TLS.matcher(message).find();
+  static boolean isTlsError(String message) {
+    return TLS_ERROR.matcher(message).find();
   }
 
   /** Returns the level of a log entry, or an empty string if the line does not start an entry. */
@@ -242,18 +244,18 @@ final class FailureLog {
             && !line.startsWith(UNCHANGED)
             && !FRAME.matcher(line).matches())
         .reduce((before, last) -> last)
-        .map(FailureLog::words);
+        .map(FailureLog::maskedMessage);
   }
 
   /**
    * Returns the exception that follows a line, or the line's own message if no exception follows.
    */
-  private String at(int start) {
-    String own = words(lines.get(start));
+  private String errorAt(int start) {
+    String own = maskedMessage(lines.get(start));
     List<String> thrown = new ArrayList<>();
     // Prefer the innermost Kafka exception, because wrappers and JDK exceptions are less specific.
     String ofKafka = "";
-    if (THROWN.matcher(lines.get(start)).matches()) {
+    if (EXCEPTION_LINE.matcher(lines.get(start)).matches()) {
       thrown.add(message(lines.get(start)));
     }
     for (int i = start + 1; i < lines.size(); i++) {
@@ -261,7 +263,7 @@ final class FailureLog {
       if (ENTRY.matcher(line).matches() || line.startsWith("Exception in thread")) {
         break;
       }
-      if (THROWN.matcher(line).matches()) {
+      if (EXCEPTION_LINE.matcher(line).matches()) {
         thrown.add(message(line));
         ofKafka = KAFKA_EXCEPTION.matcher(line).lookingAt() ? message(line) : ofKafka;
       }
@@ -281,18 +283,18 @@ final class FailureLog {
    * Returns the message of an exception, prefixed with its class name unless the class is generic.
    */
   private static String message(String line) {
-    Matcher thrown = THROWN.matcher(line);
+    Matcher thrown = EXCEPTION_LINE.matcher(line);
     if (!thrown.matches()) {
       return line.strip();
     }
     String type = thrown.group(1).substring(thrown.group(1).lastIndexOf('.') + 1);
     String message =
         thrown.group(2) == null ? "" : SecretMask.mask(thrown.group(2).strip(), "", false);
-    boolean isGeneral = GENERAL.matcher(type).matches();
+    boolean isGeneral = GENERIC_EXCEPTION.matcher(type).matches();
     return message.isEmpty() ? type : isGeneral ? message : type + ": " + message;
   }
 
-  private static String words(String line) {
+  private static String maskedMessage(String line) {
     Matcher entry = ENTRY.matcher(line);
     String words =
         LOGGER.matcher(entry.matches() ? entry.group(2) : line.strip()).replaceFirst("");
@@ -307,7 +309,7 @@ final class FailureLog {
             lines.stream().filter(line -> CONFLICT.matcher(line).find()),
             rejected.stream().skip(MAX_REGISTRATIONS))
         .reduce((before, last) -> last)
-        .map(FailureLog::words);
+        .map(FailureLog::maskedMessage);
   }
 
   /**
@@ -329,10 +331,10 @@ final class FailureLog {
       if (!level.isEmpty()
           && (!level.matches("INFO|DEBUG|TRACE")
               || CONFLICT.matcher(lines.get(i)).find())) {
-        String words = at(i);
+        String words = errorAt(i);
         String kind = words.replaceAll("[0-9]+", "0");
         Instant time = time(lines.get(i)).orElse(end);
-        if (time.isAfter(certificates) || !isOfTls(words)) {
+        if (time.isAfter(certificates) || !isTlsError(words)) {
           kinds.computeIfAbsent(kind, each -> new ArrayList<>()).add(words);
           last.put(kind, time);
         }

@@ -16,10 +16,10 @@ record FieldDifference(String object, String field, String live, String committe
     }
     return live.isEmpty() && committed.isEmpty()
         ? field + " differs"
-        : field + " is " + shown(live) + ", committed is " + shown(committed);
+        : field + " is " + orNotSet(live) + ", committed is " + orNotSet(committed);
   }
 
-  private static String shown(String value) {
+  private static String orNotSet(String value) {
     return value.isEmpty() ? "not set" : value;
   }
 

@@ -12,12 +12,13 @@ import java.util.stream.Stream;
 /** Reports deleted objects that are stuck in Terminating because of a third-party finalizer. */
 record FinalizerProblems(StatusContext context) {
   /** Built-in finalizers, which Kubernetes removes once the pods are gone. */
-  private static final Set<String> OF_KUBERNETES =
+  private static final Set<String> BUILT_IN_FINALIZERS =
       Set.of("kubernetes.io/pvc-protection", "foregroundDeletion", "orphan");
 
   List<Problem> all() {
     return Stream.concat(
-            context.live().all().stream().filter(this::isOfKafka), context.namespace().stream())
+            context.live().all().stream().filter(this::belongsToCluster),
+            context.namespace().stream())
         .filter(PodState::isDeleted)
         .flatMap(object -> of(object).stream())
         .toList();
@@ -27,7 +28,7 @@ record FinalizerProblems(StatusContext context) {
    * Returns whether an object belongs to the cluster. Excludes pods and PVCs where Kafka is still
    * running, because those are not waiting for a finalizer yet.
    */
-  private boolean isOfKafka(K8sObject object) {
+  private boolean belongsToCluster(K8sObject object) {
     if (!object.is("Pod") && !object.is("PersistentVolumeClaim")) {
       return context.committed().object(object.kind(), object.name()).isPresent();
     }
@@ -49,7 +50,7 @@ record FinalizerProblems(StatusContext context) {
     String loss =
         object.is("PersistentVolumeClaim") ? ", which deletes the records on the disk" : "";
     return object.node().textsAt("metadata", "finalizers").stream()
-        .filter(each -> !OF_KUBERNETES.contains(each))
+        .filter(each -> !BUILT_IN_FINALIZERS.contains(each))
         .findFirst()
         .map(finalizer -> Causes.of(
                 context, "finalizer", object.kind(), object.name(), finalizer, loss, kind)

@@ -45,7 +45,7 @@ record GitOps(boolean isFlux, String namespace, String name) {
   }
 
   /** Returns advice for finding out why a commit was not applied. */
-  String why() {
+  String troubleshootingHint() {
     return "why " + (isFlux ? "Flux" : "Argo CD") + " has not applied it: " + describe();
   }
 

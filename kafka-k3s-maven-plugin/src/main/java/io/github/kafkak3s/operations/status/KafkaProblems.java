@@ -21,17 +21,17 @@ record KafkaProblems(
     StatusContext context, KafkaState kafka, Differences differences, Controllers controllers) {
 
   /** Returns the reason why clients cannot connect, such as an expired certificate. */
-  Optional<Problem> ofClients() {
+  Optional<Problem> clientConnectionProblem() {
     String effect = kafka.hasUnusableFiles()
         ? "Kafka's tools and new pods cannot use the Secret: "
         : "New clients cannot connect: ";
-    return kafka.fault().isEmpty() || context.isToolsFault()
+    return kafka.clientError().isEmpty() || context.isToolsOnlyFailure()
         ? Optional.empty()
         : context.pods().stream()
             .filter(PodState::isServing)
             .findFirst()
-            .map(pod ->
-                new ProcessProblems(context).explained(pod, "", kafka.fault(), effect, "logs "));
+            .map(pod -> new ProcessProblems(context)
+                .explained(pod, "", kafka.clientError(), effect, "logs "));
   }
 
   /**
@@ -89,7 +89,7 @@ record KafkaProblems(
   List<Problem> all(List<String> starting) {
     List<Problem> problems = new ArrayList<>();
     quorum(starting).ifPresent(problems::add);
-    growth().ifPresentOrElse(problems::add, () -> problems.addAll(options()));
+    scaleUpInProgress().ifPresentOrElse(problems::add, () -> problems.addAll(options()));
     unavailable("offline", each -> !each.hasLeader(), Partition::candidates, starting)
         .ifPresent(problems::add);
     unavailable("read-only", Partition::isReadOnly, Partition::outOfSync, starting)
@@ -125,7 +125,7 @@ record KafkaProblems(
    * Reports a scale-up in progress. The cluster first adds the new controllers as voters, then
    * replicates partitions, and finally raises {@code min.insync.replicas}.
    */
-  private Optional<Problem> growth() {
+  private Optional<Problem> scaleUpInProgress() {
     int all = controllers.all().size();
     boolean isCopying = kafka.options().stream()
         .anyMatch(option -> option.name().equals("min.insync.replicas")
@@ -168,7 +168,7 @@ record KafkaProblems(
    * Reports brokers with out-of-sync replicas, for example while they catch up after a restart or a
    * disk replacement.
    */
-  List<Problem> copying() {
+  List<Problem> outOfSyncBrokers() {
     Map<Integer, Integer> numbers = new TreeMap<>();
     for (Partition each : kafka.underReplicated().values()) {
       each.outOfSync().forEach(id -> numbers.merge(id, 1, Integer::sum));
@@ -183,7 +183,7 @@ record KafkaProblems(
           context.committed().node(id).isEmpty()
               ? Causes.of(context, "replica on a removed node", of, id)
               : Causes.of(context, "out of sync", pod, of)
-                  .as(isLong ? Severity.WARNING : Severity.INFO));
+                  .withSeverity(isLong ? Severity.WARNING : Severity.INFO));
     });
     return problems;
   }
@@ -269,7 +269,7 @@ record KafkaProblems(
     String arguments = "--alter --entity-type brokers"
         + (option.broker().isEmpty() ? " --entity-default" : " --entity-name " + option.broker())
         + " --add-config " + option.name() + "=" + value;
-    return context.committed().isOurs()
+    return context.committed().isGenerated()
         ? ToolCommands.of(context.committed().bundle(), node).run("kafka-configs", "", arguments)
         : "kafka-configs " + arguments;
   }

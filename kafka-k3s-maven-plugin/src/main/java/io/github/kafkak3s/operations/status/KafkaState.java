@@ -34,8 +34,8 @@ record KafkaState(
     int voters,
     Map<String, Partition> partitions,
     List<LiveOption> options,
-    Names names,
-    String fault,
+    DnsState names,
+    String clientError,
     String notQueried,
     Map<String, String> unreachable) {
 
@@ -43,7 +43,7 @@ record KafkaState(
    * The result of a DNS check in the pod. A successful Kafka query does not prove that DNS works,
    * because the tool connects to its own pod.
    */
-  enum Names {
+  enum DnsState {
     RESOLVED,
     UNRESOLVED,
     UNKNOWN
@@ -115,7 +115,7 @@ record KafkaState(
 
     String error = text + "\n" + answer.error();
     boolean isUnresolved = UNRESOLVED.matcher(error).find();
-    Optional<String> thrown = isAnswered ? Optional.empty() : new FailureLog(error).innermost();
+    Optional<String> thrown = isAnswered ? Optional.empty() : new FailureLog(error).rootCause();
     // A timeout after the topics were listed means that the broker is waiting for the active
     // controller.
     boolean isTimeout = thrown.isPresent() && error.contains("TimeoutException");
@@ -123,14 +123,16 @@ record KafkaState(
     return new KafkaState(
         id < 0 ? OptionalInt.empty() : OptionalInt.of(id),
         isLeaderless,
-        voters.find() ? counted(voters.group(1)) : 0,
+        voters.find() ? countVoters(voters.group(1)) : 0,
         id < 0 ? Map.of() : partitions,
         LiveOption.all(id < 0 ? "" : text),
-        isUnresolved ? Names.UNRESOLVED : text.contains(RESOLVED) ? Names.RESOLVED : Names.UNKNOWN,
+        isUnresolved
+            ? DnsState.UNRESOLVED
+            : text.contains(RESOLVED) ? DnsState.RESOLVED : DnsState.UNKNOWN,
         isTimeout || isUnresolved ? "" : thrown.orElse(""),
         isAnswered || isLeaderless || thrown.isPresent() && !isTimeout
             ? ""
-            : isTimeout || answer.isLate() ? SLOW : Problem.shown(answer.lastError()),
+            : isTimeout || answer.isTimeout() ? SLOW : Problem.printable(answer.lastError()),
         Map.copyOf(unreachable));
   }
 
@@ -138,7 +140,7 @@ record KafkaState(
    * Counts the voters. Kafka prints them as {@code [0,1,2]} before 4.0, and as objects with an id
    * since 4.0.
    */
-  private static int counted(String voters) {
+  private static int countVoters(String voters) {
     int objects = voters.split("\"id\"", -1).length - 1;
     boolean isEmpty = voters.replaceAll("[\\[\\]\\s]", "").isEmpty();
     return objects > 0 ? objects : isEmpty ? 0 : voters.split(",").length;
@@ -184,8 +186,8 @@ record KafkaState(
   }
 
   /** Returns whether a client that uses the Secret's files fails with a TLS error. */
-  boolean isTlsFault() {
-    return FailureLog.isOfTls(fault);
+  boolean hasTlsError() {
+    return FailureLog.isTlsError(clientError);
   }
 
   /**
@@ -193,7 +195,7 @@ record KafkaState(
    * able to connect.
    */
   boolean hasUnusableFiles() {
-    return KnownError.in("kafka", fault, word -> "").stream()
+    return KnownError.match("kafka", clientError, word -> "").stream()
         .anyMatch(cause -> cause.rule().equals(CertificateProblems.UNUSABLE));
   }
 

@@ -36,7 +36,7 @@ record KafkaTools(CommittedManifests committed, ClusterQueries queries) {
     for (ToolPod pod : pods) {
       answer = queries.kafka(pod);
       // A timeout or a missing permission would also affect the other pods.
-      if (!answer.isEmpty() || answer.isLate() || answer.error().contains("orbidden")) {
+      if (!answer.isEmpty() || answer.isTimeout() || answer.error().contains("orbidden")) {
         break;
       }
       if (answer.error().contains(NO_CONNECTION)) {

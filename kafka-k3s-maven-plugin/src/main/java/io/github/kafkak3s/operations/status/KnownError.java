@@ -20,9 +20,9 @@ import java.util.stream.IntStream;
  * An error message with a known cause. Each instance is an entry in {@code errors.yaml}, which
  * documents the fields.
  */
-record KnownError(Pattern sign, YamlNode row) {
+record KnownError(Pattern pattern, YamlNode row) {
   private static final Pattern VALUE = Pattern.compile("\\$([1-9])");
-  private static final Pattern WORD = Pattern.compile("\\{([^{}\"]+)}|\\$[1-9]");
+  private static final Pattern PLACEHOLDER = Pattern.compile("\\{([^{}\"]+)}|\\$[1-9]");
   private static final Map<String, List<KnownError>> ALL = read();
 
   private static Map<String, List<KnownError>> read() {
@@ -42,20 +42,20 @@ record KnownError(Pattern sign, YamlNode row) {
    * @param source the component that produced the message, for example {@code kubelet}
    * @param words resolves the {@code {placeholders}} in the entry
    */
-  static Optional<Problem> in(String source, String message, UnaryOperator<String> words) {
+  static Optional<Problem> match(String source, String message, UnaryOperator<String> words) {
     for (KnownError error : ALL.get(source)) {
-      Matcher sign = error.sign.matcher(message);
+      Matcher sign = error.pattern.matcher(message);
       if (sign.find()) {
         // Each alternative of the pattern has its own groups, so skip the groups that did not
         // match.
         List<String> values = IntStream.rangeClosed(1, sign.groupCount())
             .mapToObj(sign::group)
             .filter(Objects::nonNull)
-            .map(Problem::shown)
+            .map(Problem::printable)
             .toList();
         String what = error.row.textAt("what");
-        return Optional.of(Problem.error(filled(what.isEmpty() ? "{message}" : what, values, words))
-            .help(filled(error.row.textAt("help"), values, words))
+        return Optional.of(Problem.error(expand(what.isEmpty() ? "{message}" : what, values, words))
+            .help(expand(error.row.textAt("help"), values, words))
             .rule(error.row.textAt("rule")));
       }
     }
@@ -66,17 +66,18 @@ record KnownError(Pattern sign, YamlNode row) {
    * Returns whether a message may be transient while Kafka starts. Unknown messages count as
    * transient.
    */
-  static boolean mayPass(String source, String message) {
+  static boolean mayBeTransient(String source, String message) {
     return ALL.get(source).stream()
-        .filter(each -> each.sign.matcher(message).find())
+        .filter(each -> each.pattern.matcher(message).find())
         .findFirst()
         .map(each -> each.row.textAt("passes").equals("true"))
         .orElse(true);
   }
 
   /** Expands {@code $1} to {@code $9} and the {@code {placeholders}} in a template. */
-  static String filled(String text, List<?> values, UnaryOperator<String> words) {
-    return WORD.matcher(text)
+  static String expand(String text, List<?> values, UnaryOperator<String> words) {
+    return PLACEHOLDER
+        .matcher(text)
         .replaceAll(each -> Matcher.quoteReplacement(
             each.group(1) == null
                 ? with(values, each.group())

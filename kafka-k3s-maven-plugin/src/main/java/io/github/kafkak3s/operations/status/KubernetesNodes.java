@@ -38,7 +38,7 @@ record KubernetesNodes(LiveObjects objects) {
   /** Returns the transition time and message of a Kubernetes node's {@code Ready} condition. */
   String readyMessage(String name) {
     return ready(name)
-        .map(each -> name + " since " + Times.shown(Times.of(each.textAt("lastTransitionTime")))
+        .map(each -> name + " since " + Times.format(Times.of(each.textAt("lastTransitionTime")))
             + ": " + each.textAt("message"))
         .orElse("");
   }

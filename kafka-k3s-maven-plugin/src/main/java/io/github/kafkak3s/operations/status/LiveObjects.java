@@ -87,7 +87,7 @@ final class LiveObjects {
   }
 
   List<PodState> podsOf(K8sObject workload) {
-    return pods.stream().filter(pod -> pod.isOf(workload)).toList();
+    return pods.stream().filter(pod -> pod.isOwnedBy(workload)).toList();
   }
 
   List<K8sObject> ofKind(String kind) {

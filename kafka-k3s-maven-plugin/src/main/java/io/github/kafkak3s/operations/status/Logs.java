@@ -15,7 +15,7 @@ final class Logs {
   private final ClusterQueries queries;
   private final Map<String, CompletableFuture<FailureLog>> logs = new ConcurrentHashMap<>();
 
-  private final Set<String> late = new ConcurrentSkipListSet<>();
+  private final Set<String> timedOutPods = new ConcurrentSkipListSet<>();
 
   Logs(ClusterQueries queries) {
     this.queries = queries;
@@ -44,15 +44,15 @@ final class Logs {
         pod + "/" + container + "/" + isPrevious,
         key -> Background.run(() -> {
           QueryResult log = queries.log(pod, container, isPrevious);
-          if (log.isLate()) {
-            late.add(pod);
+          if (log.isTimeout()) {
+            timedOutPods.add(pod);
           }
           return new FailureLog(log.text());
         }));
   }
 
   /** Returns the pods for which a log query timed out. */
-  List<String> late() {
-    return List.copyOf(late);
+  List<String> timedOutPods() {
+    return List.copyOf(timedOutPods);
   }
 }

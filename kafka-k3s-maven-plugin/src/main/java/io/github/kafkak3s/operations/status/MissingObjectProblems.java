@@ -25,7 +25,7 @@ record MissingObjectProblems(StatusContext context) {
       "volume \"([^\"]+)\" : (?:configmap )?references non-existent (?:secret|config) key: (\\S+)");
 
   /** Returns the problem for the missing object or key that an error message names. */
-  Optional<Problem> in(String message, PodState pod) {
+  Optional<Problem> fromMessage(String message, PodState pod) {
     Matcher object = OBJECT.matcher(message);
     if (object.find()) {
       return Optional.of(
@@ -67,7 +67,7 @@ record MissingObjectProblems(StatusContext context) {
         return Causes.of(context, "not created", kind, name, object.kind(), object.name());
       }
     }
-    if (!kind.equals("Secret") || !context.committed().isOurs()) {
+    if (!kind.equals("Secret") || !context.committed().isGenerated()) {
       return Causes.of(context, "missing object", kind, name);
     }
     boolean isOfListener = CertificateSecrets.ofListeners(

@@ -57,8 +57,8 @@ record MissingPodProblems(StatusContext context) {
 
   private Problem explained(String message) {
     return new MissingObjectProblems(context)
-        .in(message, null)
-        .or(() -> KnownError.in("api server", message, context::word))
+        .fromMessage(message, null)
+        .or(() -> KnownError.match("api server", message, context::placeholderValue))
         .orElseThrow();
   }
 

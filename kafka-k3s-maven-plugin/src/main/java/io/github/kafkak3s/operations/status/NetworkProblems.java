@@ -84,7 +84,7 @@ record NetworkProblems(StatusContext context) {
   }
 
   /** Reports NetworkPolicies that block clients. */
-  List<Problem> ofClients() {
+  List<Problem> blockedClients() {
     List<Service> services =
         services().filter(each -> !each.isHeadless() && !each.isExternal()).toList();
     if (context.live().ofKind(KIND).isEmpty()) {
@@ -94,8 +94,8 @@ record NetworkProblems(StatusContext context) {
     K8sObject stranger = object("{kind: Pod, metadata: {namespace: '-'}, spec: {containers: []}}");
     boolean isClosed =
         services.stream().anyMatch(each -> block(view, stranger, each).isPresent());
-    List<K8sObject> others = new ArrayList<>(isClosed ? context.everywhere() : List.of());
-    others.removeIf(this::isHere);
+    List<K8sObject> others = new ArrayList<>(isClosed ? context.allNamespaceObjects() : List.of());
+    others.removeIf(this::isInKafkaNamespace);
     List<PodState> pods = new ArrayList<>(context.live().pods());
     pods.removeIf(pod -> context.committed().owner(pod).isPresent());
     others.stream().filter(each -> each.is("Pod")).map(PodState::of).forEach(pods::add);
@@ -116,7 +116,7 @@ record NetworkProblems(StatusContext context) {
     return context.live().ofKind(KIND).get(0).namespace();
   }
 
-  private boolean isHere(K8sObject object) {
+  private boolean isInKafkaNamespace(K8sObject object) {
     return K8sObject.maybeSameNamespace(namespace(), object.namespace());
   }
 
@@ -128,7 +128,7 @@ record NetworkProblems(StatusContext context) {
   private boolean isClient(PodState pod, Service service, List<K8sObject> others) {
     String name = context.committed().name().replaceFirst(".*/", "");
     String users = name + "-user-";
-    boolean isHere = isHere(pod.object());
+    boolean isHere = isInKafkaNamespace(pod.object());
     boolean isOurSecret = isHere
         || others.stream()
             .noneMatch(each -> name.equals(each.labels().get(CommittedManifests.CLUSTER)));
@@ -140,7 +140,8 @@ record NetworkProblems(StatusContext context) {
         && !pod.isTerminating()
         // NetworkPolicies may not apply to host network pods.
         && !pod.object().node().textAt("spec", "hostNetwork").equals("true")
-        && (isOurSecret && pod.needed("Secret").stream().anyMatch(each -> each.startsWith(users))
+        && (isOurSecret
+                && pod.requiredObjects("Secret").stream().anyMatch(each -> each.startsWith(users))
             || pod.object().node().scalarsAt("spec").stream()
                 .anyMatch(each -> address.matcher(each.text()).find()));
   }
@@ -169,7 +170,7 @@ record NetworkProblems(StatusContext context) {
       Problem problem = blocked(block, "port " + service.ports().get(0).port() + what)
           .of(List.of(client.name()), "cannot connect to Service " + service.name());
       boolean isOurs =
-          context.committed().isOurs() && isCommitted(block.policy().object());
+          context.committed().isGenerated() && isCommitted(block.policy().object());
       return isOurs && block.direction().equals("ingress")
           ? problem.help(add + CommittedManifests.APPLY_EDIT)
           : problem;
@@ -185,7 +186,7 @@ record NetworkProblems(StatusContext context) {
   }
 
   /** Reports Services that are missing or cannot route connections to a Kafka pod. */
-  List<Problem> ofServices() {
+  List<Problem> serviceProblems() {
     return services()
         .flatMap(each -> context.isMissing("Service", each.name())
             ? Stream.of(new MissingObjectProblems(context).object("Service", each.name()))
@@ -202,7 +203,7 @@ record NetworkProblems(StatusContext context) {
     return service.type().equals("LoadBalancer")
             && live.node().itemsAt("status", "loadBalancer", "ingress").isEmpty()
         ? Optional.of(Causes.of(context, "no external IP", live.name())
-            .as(context.isNew(live, 2) ? Severity.WARNING : Severity.ERROR))
+            .withSeverity(context.isNew(live, 2) ? Severity.WARNING : Severity.ERROR))
         : Optional.empty();
   }
 
@@ -237,7 +238,7 @@ record NetworkProblems(StatusContext context) {
     String targets = Phrase.of(List.copyOf(sources.keySet()));
     return sources.values().stream()
         .map(pods -> Causes.of(context, "unreachable", targets).of(List.copyOf(pods)))
-        .reduce(Problem::with);
+        .reduce(Problem::merge);
   }
 
   private Problem blocked(Block block, String what) {

@@ -14,8 +14,9 @@ import java.util.function.Predicate;
 record NodeProblems(StatusContext context, KafkaState kafka) {
   List<Problem> all() {
     List<Problem> problems = new ArrayList<>();
-    Map<String, List<String>> down = notReady(
-        pod -> context.nodeOf(pod).map(context.nodes()::isDown).orElse(false) || isSilent(pod));
+    Map<String, List<String>> down =
+        notReady(pod -> context.nodeOf(pod).map(context.nodes()::isDown).orElse(false)
+            || isOnUnresponsiveNode(pod));
     for (String node : List.copyOf(down.keySet())) {
       if (down.get(node).stream().allMatch(this::isInSync)) {
         problems.add(Causes.of(context, "silent K3s", node)
@@ -69,13 +70,14 @@ record NodeProblems(StatusContext context, KafkaState kafka) {
           .toList();
       List<String> ready =
           pods.stream().filter(PodState::isReady).map(PodState::name).toList();
-      Problem problem = KnownError.in("node", pressure, context::word).orElseThrow();
+      Problem problem =
+          KnownError.match("node", pressure, context::placeholderValue).orElseThrow();
       if (!evicted.isEmpty()) {
         problems.add(problem
             .of(PodState.names(evicted), "cannot run there")
             .seen(evicted.get(0).status("message")));
       } else if (!ready.isEmpty()) {
-        problems.add(problem.as(Severity.WARNING).of(ready, "may be evicted"));
+        problems.add(problem.withSeverity(Severity.WARNING).of(ready, "may be evicted"));
       }
     }
     return problems;
@@ -109,7 +111,7 @@ record NodeProblems(StatusContext context, KafkaState kafka) {
    * Infers from pod conditions that a pod's Kubernetes node is down. Used if the user cannot list
    * nodes.
    */
-  private boolean isSilent(PodState pod) {
+  private boolean isOnUnresponsiveNode(PodState pod) {
     return !context.nodes().isKnown()
         && pod.is("ContainersReady")
         && !pod.is("Ready")

@@ -79,8 +79,8 @@ final class ObjectComparison {
 
   private void compareLists(List<String> path, List<YamlNode> expected, List<YamlNode> live) {
     for (String key : KEYS) {
-      Map<String, YamlNode> expectedItems = by(key, expected);
-      Map<String, YamlNode> liveItems = by(key, live);
+      Map<String, YamlNode> expectedItems = indexBy(key, expected);
+      Map<String, YamlNode> liveItems = indexBy(key, live);
       if (expectedItems.size() == expected.size() && liveItems.size() == live.size()) {
         expectedItems.forEach((name, value) -> {
           if (liveItems.containsKey(name)) {
@@ -104,7 +104,7 @@ final class ObjectComparison {
     }
   }
 
-  private static Map<String, YamlNode> by(String key, List<YamlNode> items) {
+  private static Map<String, YamlNode> indexBy(String key, List<YamlNode> items) {
     Map<String, YamlNode> by = new LinkedHashMap<>();
     for (YamlNode item : items) {
       String name = item.textAt(key).isEmpty() ? item.textAt("metadata", key) : item.textAt(key);

@@ -23,23 +23,23 @@ record PodDeletion(StatusContext context) {
    * Returns the command that deletes the first pod that is safe to delete, or the reason why none
    * is.
    */
-  String oneOf(List<PodState> pods) {
+  String deleteFirstSafe(List<PodState> pods) {
     List<PodState> left = pods.stream().filter(pod -> !pod.isTerminating()).toList();
     if (left.isEmpty()) {
       return "run this goal again";
     }
     return left.stream()
-        .filter(pod -> loss(pod).isEmpty())
+        .filter(pod -> deletionImpact(pod).isEmpty())
         .findFirst()
-        .map(pod -> "run " + delete(List.of(pod)) + price(pod))
-        .orElseGet(() -> notYet(left.get(0), loss(left.get(0)).orElseThrow()));
+        .map(pod -> "run " + delete(List.of(pod)) + downtimeWarning(pod))
+        .orElseGet(() -> waitAdvice(left.get(0), deletionImpact(left.get(0)).orElseThrow()));
   }
 
   /**
    * Returns the commands that replace a pod's disk with an empty disk, or the reason why its data
    * is still needed.
    */
-  String withDisk(PodState pod) {
+  String deleteWithDisk(PodState pod) {
     List<String> only =
         partitions(pod, (each, id) -> each.replicas() == 1 && each.inSync().contains(id));
     if (!only.isEmpty() && pod.isServing()) {
@@ -48,10 +48,10 @@ record PodDeletion(StatusContext context) {
     }
     List<String> last = partitions(pod, (each, id) -> each.candidates().equals(List.of(id)));
     if (!last.isEmpty()) {
-      return notYet(pod, "the last in-sync replica of " + Phrase.of(last) + " is lost");
+      return waitAdvice(pod, "the last in-sync replica of " + Phrase.of(last) + " is lost");
     }
     if (pod.isServing() && isBroker(pod) && context.kafka().leader().isEmpty()) {
-      return notYet(pod, "the last in-sync replica of a partition may be lost");
+      return waitAdvice(pod, "the last in-sync replica of a partition may be lost");
     }
     List<String> claims = context
         .claimsOf(pod)
@@ -59,7 +59,9 @@ record PodDeletion(StatusContext context) {
         .map(K8sObject::name)
         .toList();
     String first = claims.isEmpty() ? "" : claims(claims) + " --wait=false; ";
-    return loss(pod).map(loss -> notYet(pod, loss)).orElse("run " + first + delete(List.of(pod)));
+    return deletionImpact(pod)
+        .map(loss -> waitAdvice(pod, loss))
+        .orElse("run " + first + delete(List.of(pod)));
   }
 
   /**
@@ -80,14 +82,15 @@ record PodDeletion(StatusContext context) {
 
   /** Returns instructions for a rolling restart. */
   String rollingRestart() {
-    String restart = context.committed().isOurs()
+    String restart = context.committed().isGenerated()
         ? "set restart to a new value" + CommittedManifests.APPLY_EDIT
         : context.committed().kafka().stream()
             .map(each -> restart(each.object()))
             .collect(Collectors.joining("; "));
     return context.pods().stream()
         .filter(PodState::isReady)
-        .flatMap(pod -> loss(pod).map(loss -> notYet(pod, loss) + ". Later, " + restart).stream())
+        .flatMap(pod ->
+            deletionImpact(pod).map(loss -> waitAdvice(pod, loss) + ". Later, " + restart).stream())
         .findFirst()
         .orElse(restart);
   }
@@ -119,15 +122,16 @@ record PodDeletion(StatusContext context) {
     List<PodState> old =
         context.pods(pod -> pod.runningSince().filter(end::isAfter).isPresent());
     return isRenewed
-        ? "the Secret is renewed; " + withExpired(old)
-        : "renew it, then " + withExpired(old.isEmpty() ? context.pods(PodState::isServing) : old);
+        ? "the Secret is renewed; " + restartTogether(old)
+        : "renew it, then "
+            + restartTogether(old.isEmpty() ? context.pods(PodState::isServing) : old);
   }
 
   /**
    * Returns the command that restarts all pods with an expired certificate at once. They accept no
    * new connections anyway, and in a rolling restart the first new pod would reject all others.
    */
-  String withExpired(List<PodState> pods) {
+  String restartTogether(List<PodState> pods) {
     return pods.isEmpty()
         ? "wait: the pods that are not ready read the Secret at their next start"
         : "restart the pods with the expired certificate together, since new pods reject it: "
@@ -143,7 +147,9 @@ record PodDeletion(StatusContext context) {
       return problem;
     }
     Optional<K8sObject> workload = context.workloadOf(pod);
-    if (workload.filter(each -> !pod.isOlderThan(each) && !old(each).isEmpty()).isPresent()) {
+    if (workload
+        .filter(each -> !pod.hasOldRevision(each) && !outdatedPods(each).isEmpty())
+        .isPresent()) {
       return problem.help(problem.help() + ". If the last commit caused it, revert that. Delete no"
           + " other pod meanwhile: it would get the same revision");
     }
@@ -152,22 +158,22 @@ record PodDeletion(StatusContext context) {
         .flatMap(each -> context.live().podsOf(each).stream())
         .max(Comparator.comparing(PodState::ordinal))
         .filter(last -> last.isReady() && problem.help().contains(CommittedManifests.APPLY_EDIT))
-        .flatMap(last -> loss(last)
+        .flatMap(last -> deletionImpact(last)
             .map(loss -> problem.help(problem.help() + ". The rolling update stops " + last.name()
                 + " first, and until it is back " + loss)))
         .orElse(problem);
   }
 
   /** Returns a StatefulSet's pods that run an old revision, in the order they will be updated. */
-  List<PodState> old(K8sObject workload) {
+  List<PodState> outdatedPods(K8sObject workload) {
     return context.live().podsOf(workload).stream()
-        .filter(pod -> pod.isOlderThan(workload))
+        .filter(pod -> pod.hasOldRevision(workload))
         .sorted(Comparator.comparing(PodState::ordinal).reversed())
         .toList();
   }
 
   /** Describes the impact of deleting a pod now, or returns empty if deleting it is safe. */
-  Optional<String> loss(PodState pod) {
+  Optional<String> deletionImpact(PodState pod) {
     if (pod.isFailing()) {
       return Optional.empty();
     }
@@ -175,18 +181,20 @@ record PodDeletion(StatusContext context) {
         ? !context.isOlder(pod.runningSince(), START_MINUTES)
         : context.isNew(pod.object(), START_MINUTES);
     boolean isWell = context.warnings(context.log(pod)).stream()
-        .allMatch(each -> KnownError.mayPass("kafka", each));
+        .allMatch(each -> KnownError.mayBeTransient("kafka", each));
     if (!pod.isServing() && isStarting && isWell) {
       return Optional.of("its startup begins again");
     }
     if (!pod.isServing()) {
       // The pod serves no clients, but its vote may be needed to keep the leader.
-      return pod.running().isPresent() && context.hasLeader() ? majority(pod) : Optional.empty();
+      return pod.running().isPresent() && context.hasLeader()
+          ? majorityLoss(pod)
+          : Optional.empty();
     }
-    return majority(pod).or(() -> replicas(pod)).or(() -> successor(pod));
+    return majorityLoss(pod).or(() -> replicas(pod)).or(() -> replacementFailure(pod));
   }
 
-  private Optional<String> majority(PodState pod) {
+  private Optional<String> majorityLoss(PodState pod) {
     Controllers controllers = context.controllers();
     int all = controllers.all().size();
     long others =
@@ -213,13 +221,13 @@ record PodDeletion(StatusContext context) {
   }
 
   /** Returns why the replacement pod would not become ready. */
-  private Optional<String> successor(PodState pod) {
-    if (context.kafka().isTlsFault()) {
+  private Optional<String> replacementFailure(PodState pod) {
+    if (context.kafka().hasTlsError()) {
       return Optional.of("its replacement would not start with the current Secret");
     }
-    return context.workloadOf(pod).filter(pod::isOlderThan).stream()
-        .flatMap(
-            each -> context.live().podsOf(each).stream().filter(other -> !other.isOlderThan(each)))
+    return context.workloadOf(pod).filter(pod::hasOldRevision).stream()
+        .flatMap(each ->
+            context.live().podsOf(each).stream().filter(other -> !other.hasOldRevision(each)))
         .filter(other -> !other.isReady())
         .findFirst()
         .map(other ->
@@ -230,7 +238,7 @@ record PodDeletion(StatusContext context) {
    * Returns a warning if restarting a pod always interrupts writes, because the cluster has no
    * redundancy.
    */
-  private String price(PodState pod) {
+  private String downtimeWarning(PodState pod) {
     List<String> controllers = context.controllers().all();
     boolean isNeeded = controllers.size() <= 2 && controllers.contains(pod.name())
         || !partitions(
@@ -251,7 +259,7 @@ record PodDeletion(StatusContext context) {
     return context.committed().node(pod.name()).filter(KafkaNode::isBroker).isPresent();
   }
 
-  private static String notYet(PodState pod, String loss) {
+  private static String waitAdvice(PodState pod, String loss) {
     return "leave " + pod.name() + " alone for now, and run this goal again. If it stops, " + loss;
   }
 

@@ -15,16 +15,18 @@ record PodProblems(StatusContext context) {
   Problem of(PodState pod) {
     // A deleted pod also has phase Failed once Kafka exits on the signal.
     if (pod.phase().equals("Failed") && (!pod.isTerminating() || pod.isEvicted())) {
-      return on(pod, stopped(pod), "will be recreated");
+      return withPod(pod, stopped(pod), "will be recreated");
     }
     if (pod.nodeName().isEmpty()) {
-      return on(pod, new SchedulingProblems(context).of(pod), "cannot be scheduled");
+      return withPod(pod, new SchedulingProblems(context).of(pod), "cannot be scheduled");
     }
     if (pod.isTerminating()) {
-      return on(
+      return withPod(
           pod,
           terminating(pod),
-          isWanted(pod) ? "will be replaced after that" : "will not be replaced, as committed");
+          willBeRecreated(pod)
+              ? "will be replaced after that"
+              : "will not be replaced, as committed");
     }
     for (ContainerState container : pod.containers()) {
       if (!container.isDone()) {
@@ -45,13 +47,15 @@ record PodProblems(StatusContext context) {
           || end.map(each -> each.reason().equals("OOMKilled")).orElse(false);
       if (!container.isInit() && end.isPresent() && isRecurring) {
         return failed(pod, container, end.get())
-            .map(each ->
-                on(pod, each.as(Severity.WARNING), "restarted for this reason, and may again"));
+            .map(each -> withPod(
+                pod,
+                each.withSeverity(Severity.WARNING),
+                "restarted for this reason, and may again"));
       }
     }
     return new VolumeProblems(context)
         .of(pod)
-        .map(each -> on(pod, each, "will lose the disk at the next restart"));
+        .map(each -> withPod(pod, each, "will lose the disk at the next restart"));
   }
 
   /** Returns why a process failed, or empty if the current process has got past that failure. */
@@ -60,7 +64,7 @@ record PodProblems(StatusContext context) {
       return Optional.empty();
     }
     Problem problem = new ProcessProblems(context).failed(pod, container, end);
-    boolean isReplaced = FailureLog.isOfTls(problem.what() + problem.seen())
+    boolean isReplaced = FailureLog.isTlsError(problem.what() + problem.seen())
         && context.hasNewerCertificate(pod, end);
     if (!problem.rule().equals(CertificateProblems.UNUSABLE) && !isReplaced) {
       return Optional.of(problem);
@@ -70,7 +74,7 @@ record PodProblems(StatusContext context) {
     boolean isCorrected = isReplaced
         || container.restarts() >= ContainerState.MANY_RESTARTS
             && context.kafka().leader().isPresent()
-            && pod.needed("Secret").size() == 1;
+            && pod.requiredObjects("Secret").size() == 1;
     boolean isStarting = isCorrected && container.runningSince().isPresent();
     if (pod.isReady() || isStarting || context.log(pod).hasReachedQuorum()) {
       return Optional.empty();
@@ -78,17 +82,17 @@ record PodProblems(StatusContext context) {
     if (!isCorrected) {
       return Optional.of(problem);
     }
-    String delete = new PodDeletion(context).oneOf(List.of(pod));
+    String delete = new PodDeletion(context).deleteFirstSafe(List.of(pod));
     return Optional.of(Causes.of(context, "corrected Secret", delete)
         .seen(end.time().orElse(Instant.MIN), problem.what()));
   }
 
-  private static Problem on(PodState pod, Problem problem, String effect) {
+  private static Problem withPod(PodState pod, Problem problem, String effect) {
     return problem.of(List.of(pod.name()), effect);
   }
 
   /** Returns whether the StatefulSet will recreate the pod. */
-  private boolean isWanted(PodState pod) {
+  private boolean willBeRecreated(PodState pod) {
     return context.workloadOf(pod).flatMap(K8sObject::workload).stream()
         .allMatch(
             each -> pod.ordinal() < each.firstOrdinal() + LiveObjects.replicas(each.object()));
@@ -103,7 +107,7 @@ record PodProblems(StatusContext context) {
   private Problem stopped(PodState pod) {
     String reason = pod.status("reason");
     String message = pod.status("message");
-    return KnownError.in("node", message, context::word)
+    return KnownError.match("node", message, context::placeholderValue)
         .orElseGet(() ->
             Causes.of(context, "stopped", reason.isEmpty() ? "" : ": " + reason, pod.nodeName()))
         .seen(message);
@@ -111,14 +115,14 @@ record PodProblems(StatusContext context) {
 
   private Problem setUp(PodState pod) {
     Problem problem = new StartProblems(context).of(pod);
-    return on(pod, problem, problem.isError() ? CANNOT_START : "cannot run yet");
+    return withPod(pod, problem, problem.isError() ? CANNOT_START : "cannot run yet");
   }
 
   private Problem of(PodState pod, ContainerState container) {
     StartProblems start = new StartProblems(context);
     Optional<Problem> image = start.ofImage(pod, container);
     if (image.isPresent()) {
-      return on(pod, image.get(), CANNOT_START);
+      return withPod(pod, image.get(), CANNOT_START);
     }
     String waiting = container.waitingFor();
     Optional<Termination> failure = container.failure();
@@ -127,16 +131,16 @@ record PodProblems(StatusContext context) {
       return setUp(pod);
     }
     if (!isSetUp && !waiting.isEmpty() && !waiting.equals("CrashLoopBackOff")) {
-      return on(pod, start.of(pod, container, container.waitingMessage()), CANNOT_START);
+      return withPod(pod, start.of(pod, container, container.waitingMessage()), CANNOT_START);
     }
     Optional<Problem> failed = failure.flatMap(end -> failed(pod, container, end));
     if (failed.isPresent()) {
-      return on(pod, failed.get(), "cannot run");
+      return withPod(pod, failed.get(), "cannot run");
     }
     if (!container.isInit()) {
       return notReady(pod);
     }
-    return on(pod, waiting(pod, container), "cannot run before it has completed");
+    return withPod(pod, waiting(pod, container), "cannot run before it has completed");
   }
 
   /**
@@ -154,7 +158,8 @@ record PodProblems(StatusContext context) {
         ? last
         : "Init container " + container.name() + " is still running";
     return Causes.of(context, "init container", what, pod.name(), container.name())
-        .as(context.isOlder(container.runningSince(), 5) ? Severity.WARNING : Severity.INFO)
+        .withSeverity(
+            context.isOlder(container.runningSince(), 5) ? Severity.WARNING : Severity.INFO)
         .seen(last);
   }
 
@@ -166,7 +171,7 @@ record PodProblems(StatusContext context) {
         .orElseGet(() -> Problem.warning("All containers are ready, but the pod is not")
             .seen(PodState.conditionMessage(pod.object(), "Ready").orElse("")));
     String but = problem.isInfo() ? "should not be stopped yet" : "cannot get in sync";
-    return on(
+    return withPod(
         pod,
         problem,
         pod.isServing() ? "can serve clients, but " + but : "cannot serve clients yet");

@@ -140,14 +140,14 @@ record PodState(K8sObject object, List<ContainerState> containers) {
   }
 
   /** Returns whether the pod runs an old revision of its workload. */
-  boolean isOlderThan(K8sObject workload) {
+  boolean hasOldRevision(K8sObject workload) {
     String revision = workload.node().textAt("status", "updateRevision");
     return !revision.isEmpty()
         && !object.labels().getOrDefault("controller-revision-hash", revision).equals(revision);
   }
 
   /** Returns whether the given workload owns this pod. */
-  boolean isOf(K8sObject workload) {
+  boolean isOwnedBy(K8sObject workload) {
     String kind = workload.kind();
     String name = workload.name();
     for (YamlNode owner : object.node().itemsAt("metadata", "ownerReferences")) {
@@ -166,11 +166,11 @@ record PodState(K8sObject object, List<ContainerState> containers) {
 
   /** Returns the names of the PVCs that the pod mounts. */
   List<String> claims() {
-    return needed("PersistentVolumeClaim");
+    return requiredObjects("PersistentVolumeClaim");
   }
 
   /** Returns the names of the objects of a kind that the pod requires in order to start. */
-  List<String> needed(String kind) {
+  List<String> requiredObjects(String kind) {
     return object.workload().stream()
         .flatMap(pod -> Reference.of(pod).stream())
         .filter(each -> each.kind().equals(kind) && !each.isOptional())

@@ -37,7 +37,7 @@ public record Problem(
   }
 
   static Problem warning(String what) {
-    return error(what).as(Severity.WARNING);
+    return error(what).withSeverity(Severity.WARNING);
   }
 
   boolean isError() {
@@ -52,7 +52,7 @@ public record Problem(
     return severity.compareTo(other) <= 0;
   }
 
-  Problem as(Severity other) {
+  Problem withSeverity(Severity other) {
     return new Problem(other, what, pods, effect, seen, help, rule);
   }
 
@@ -80,7 +80,7 @@ public record Problem(
   Problem seen(Instant time, String words) {
     return time.equals(Instant.MIN) || words.isBlank()
         ? seen(words)
-        : seen(Times.shown(time) + ": " + words.strip());
+        : seen(Times.format(time) + ": " + words.strip());
   }
 
   /**
@@ -90,7 +90,7 @@ public record Problem(
   Problem seen(String words) {
     List<String> more = new ArrayList<>(seen);
     for (String line : words.strip().split("\\R")) {
-      String shown = shown(line);
+      String shown = printable(line);
       if (!shown.isEmpty() && !more.contains(shown) && !what.contains(shown)) {
         more.add(shown);
       }
@@ -111,7 +111,7 @@ public record Problem(
   }
 
   /** Makes a line safe to print by escaping control characters and truncating it. */
-  static String shown(String line) {
+  static String printable(String line) {
     String visible = Texts.visible(line.strip());
     return visible.codePointCount(0, visible.length()) <= MAX_LENGTH
         ? visible
@@ -121,7 +121,7 @@ public record Problem(
   /**
    * Merges two reports of the same problem, combining their pods and keeping the higher severity.
    */
-  Problem with(Problem same) {
+  Problem merge(Problem same) {
     List<String> all =
         Stream.concat(pods.stream(), same.pods.stream()).distinct().toList();
     return (isAsSevereAs(same.severity) ? this : same).of(all, effect);

@@ -16,16 +16,16 @@ record ProcessProblems(StatusContext context) {
   private static final int CONNECT_MINUTES = 3;
 
   static final String KILLED_BY_PROBE = "KK7001";
-  static final String LATE_PROBE = "Kafka runs, but responds too late to its probe";
+  static final String PROBE_TIMEOUT_MESSAGE = "Kafka runs, but responds too late to its probe";
 
   private static final Pattern COPYING =
       Pattern.compile("\\S+ copies ([0-9]+ of [0-9]+ partitions)");
-  private static final Pattern SILENT =
+  private static final Pattern NO_RESPONSE =
       Pattern.compile("(?s)(?:does not respond(?: to kafka-topics\\.|:)|are unknown:)\\s*(.*)");
-  private static final Pattern LATE = Pattern.compile(
+  private static final Pattern PROBE_TIMEOUT = Pattern.compile(
       "(?i)time(d )?out|deadline exceeded|does not respond to kafka-topics\\.\\s*$");
 
-  private static final Pattern DOTTED = Pattern.compile("[a-z]+(\\.[a-z]+)+");
+  private static final Pattern SETTING_NAME = Pattern.compile("[a-z]+(\\.[a-z]+)+");
 
   /** Returns why a process failed. */
   Problem failed(PodState pod, ContainerState container, Termination end) {
@@ -39,7 +39,7 @@ record ProcessProblems(StatusContext context) {
     Optional<String> reason = log.reason().or(() -> new FailureLog(end.message()).reason());
     Optional<Problem> warning = context.warnings(log).stream()
         .findFirst()
-        .map(words -> running(pod, container, words).as(Severity.ERROR));
+        .map(words -> running(pod, container, words).withSeverity(Severity.ERROR));
     boolean isKilled = end.exitCode() == 137 || end.exitCode() == 143;
     Optional<Problem> probe = isKilled ? killedByProbe(pod, container) : Optional.empty();
     if (probe.isPresent()) {
@@ -48,7 +48,7 @@ record ProcessProblems(StatusContext context) {
           .map(cause -> context.lastProbe(pod).map(cause::seen).orElse(cause))
           .orElseGet(() -> reason.map(probe.get()::seen).orElse(probe.get()));
     }
-    if (reason.isPresent() && FailureLog.isOfQuorum(reason.get())) {
+    if (reason.isPresent() && FailureLog.isQuorumFailure(reason.get())) {
       return warning.orElseGet(() -> Causes.of(context, "cannot join")).seen(reason.get());
     }
     String message = end.message().strip();
@@ -58,7 +58,7 @@ record ProcessProblems(StatusContext context) {
     if (end.exitCode() == 137) {
       return Causes.of(context, "killed", container.name(), pod.nodeName());
     }
-    String last = log.lastLine().map(line -> ": " + Problem.shown(line)).orElse("");
+    String last = log.lastLine().map(line -> ": " + Problem.printable(line)).orElse("");
     return Causes.of(context, "exit", pod.name(), container.name(), end.exitCode(), last);
   }
 
@@ -73,7 +73,7 @@ record ProcessProblems(StatusContext context) {
   /** Returns the problem behind a repeated warning of a running container. */
   Problem running(PodState pod, ContainerState container, String warning) {
     return explained(pod, container.name(), warning, "Kafka runs with an error: ", "logs ")
-        .as(Severity.WARNING);
+        .withSeverity(Severity.WARNING);
   }
 
   /**
@@ -83,9 +83,9 @@ record ProcessProblems(StatusContext context) {
    * @param log the kubectl arguments that print the full log
    */
   Problem explained(PodState pod, String container, String reason, String effect, String log) {
-    String text = effect + Problem.shown(reason.replaceFirst("^requirement failed: ", ""));
+    String text = effect + Problem.printable(reason.replaceFirst("^requirement failed: ", ""));
     String help = namesOption(pod, reason)
-        ? context.committed().correct("the option (config)", "the option")
+        ? context.committed().correctionHelp("the option (config)", "the option")
         : "read the whole log: "
             + context.kubectl(log + pod.name() + (container.isEmpty() ? "" : " -c " + container));
     return service(reason)
@@ -96,7 +96,7 @@ record ProcessProblems(StatusContext context) {
 
   private boolean namesOption(PodState pod, String reason) {
     return context.committed().node(pod.name()).stream()
-        .anyMatch(node -> DOTTED
+        .anyMatch(node -> SETTING_NAME
             .matcher(reason)
             .results()
             .anyMatch(name -> node.declared().catalogue().broker(name.group()).isPresent()));
@@ -139,14 +139,15 @@ record ProcessProblems(StatusContext context) {
       return failed(pod, container, conflict.get());
     }
     Optional<String> warning = context.warnings(log).stream()
-        .filter(each -> !KnownError.mayPass("kafka", each) || isOverdue(pod, each))
+        .filter(each -> !KnownError.mayBeTransient("kafka", each) || isOverdue(pod, each))
         .findFirst();
     if (warning.isPresent()) {
-      return running(pod, container, warning.get()).as(Severity.ERROR);
+      return running(pod, container, warning.get()).withSeverity(Severity.ERROR);
     }
     if (!log.hasStarted()) {
       return Causes.of(context, "Kafka starts", pod.name())
-          .as(context.isOlder(container.runningSince(), 15) ? Severity.WARNING : Severity.INFO);
+          .withSeverity(
+              context.isOlder(container.runningSince(), 15) ? Severity.WARNING : Severity.INFO);
     }
     // Ignore probe failures from before Kafka started.
     Instant started = log.started().filter(start::isBefore).orElse(start);
@@ -184,21 +185,21 @@ record ProcessProblems(StatusContext context) {
     if (copying.find()) {
       return Causes.of(context, "out of sync", pod.name(), copying.group(1));
     }
-    if (isLate(probe)) {
-      return Problem.warning(LATE_PROBE)
+    if (isProbeTimeout(probe)) {
+      return Problem.warning(PROBE_TIMEOUT_MESSAGE)
           .seen(probe)
           .help("check whether its node is busy: kubectl top nodes");
     }
-    Matcher silent = SILENT.matcher(probe.message());
+    Matcher silent = NO_RESPONSE.matcher(probe.message());
     return silent.find()
         ? explained(pod, container.name(), silent.group(1), "New clients cannot connect: ", "logs ")
-            .as(Severity.WARNING)
+            .withSeverity(Severity.WARNING)
         : Causes.of(context, "failing probe").seen(probe);
   }
 
   /** Returns whether a probe timed out. */
-  static boolean isLate(Event probe) {
-    return LATE.matcher(probe.message()).find();
+  static boolean isProbeTimeout(Event probe) {
+    return PROBE_TIMEOUT.matcher(probe.message()).find();
   }
 
   /**

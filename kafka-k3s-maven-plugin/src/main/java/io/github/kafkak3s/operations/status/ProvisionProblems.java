@@ -69,7 +69,7 @@ record ProvisionProblems(StatusContext context) {
         .or(() -> context.log(pod, container, false).lastLine())
         .or(() -> message)
         .or(() -> container.failure().map(Termination::reason).filter("OOMKilled"::equals))
-        .map(Problem::shown);
+        .map(Problem::printable);
   }
 
   /**
@@ -80,7 +80,7 @@ record ProvisionProblems(StatusContext context) {
     String prefix = job.name().substring(0, job.name().lastIndexOf('-') + 1);
     Optional<Instant> end = Times.of(job, "status", "completionTime");
     return context.live().ofKind("Job").stream()
-        .filter(later -> context.committed().isOurs()
+        .filter(later -> context.committed().isGenerated()
             && !prefix.isEmpty()
             && later.name().startsWith(prefix)
             && !configMaps(later).equals(configMaps(job))
@@ -88,8 +88,8 @@ record ProvisionProblems(StatusContext context) {
             && Times.of(later, "status", "startTime").map(end.get()::isBefore).orElse(false))
         .findFirst()
         .map(later -> Causes.of(context, "reverted Job", job.name(), later.name())
-            .seen(job.name() + " completed " + Times.shown(end) + ", " + later.name() + " started "
-                + Times.shown(Times.of(later, "status", "startTime"))));
+            .seen(job.name() + " completed " + Times.format(end) + ", " + later.name() + " started "
+                + Times.format(Times.of(later, "status", "startTime"))));
   }
 
   /** Returns the ConfigMaps that a Job mounts. Their names end in a hash of the desired state. */

@@ -138,7 +138,7 @@ public record Rollout(
     int replicas = committed.replicas(workload, found);
     List<PodState> pods = live.podsOf(found);
     pods.stream()
-        .filter(pod -> !pod.isReady() || pod.isOlderThan(found))
+        .filter(pod -> !pod.isReady() || pod.hasOldRevision(found))
         .forEach(pod -> missing.add(pod.name() + (pod.isReady() ? " (old revision)" : "")));
     if (missing.isEmpty() && (pods.size() < replicas || !isObserved(found))) {
       missing.add(found.displayName() + " (" + pods.size() + " of " + replicas + " pods)");

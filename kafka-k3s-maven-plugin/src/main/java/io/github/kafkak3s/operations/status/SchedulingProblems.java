@@ -25,7 +25,7 @@ record SchedulingProblems(StatusContext context) {
     if (nodes.contains("persistentvolumeclaim") && nodes.contains("not found")) {
       return new VolumeProblems(context).deleted(pod).seen(nodes);
     }
-    return KnownError.in("node", nodes, context::word)
+    return KnownError.match("node", nodes, context::placeholderValue)
         .or(() -> new ErrorContext(context, pod, "").explain("scheduler", nodes))
         .orElseThrow()
         .seen(nodes);

@@ -8,7 +8,8 @@ import java.util.regex.Pattern;
 /** Reports pods that still run an old revision of their StatefulSet. */
 record StaleRevisions(StatusContext context) {
   /** Matches problems that a new pod template may have fixed. */
-  private static final Pattern OF_TEMPLATE = Pattern.compile("(?i)\\b(correct|image)\\b");
+  private static final Pattern FIXABLE_BY_NEW_TEMPLATE =
+      Pattern.compile("(?i)\\b(correct|image)\\b");
 
   /**
    * Reports updates that are held back by the {@code OnDelete} strategy or a rolling update
@@ -18,11 +19,12 @@ record StaleRevisions(StatusContext context) {
     PodDeletion deletion = new PodDeletion(context);
     List<Problem> problems = new ArrayList<>();
     for (K8sObject workload : context.live().ofKind("StatefulSet")) {
-      List<PodState> old = deletion.old(workload);
+      List<PodState> old = deletion.outdatedPods(workload);
       String strategy = workload.node().textAt("spec", "updateStrategy", "type");
       if (!old.isEmpty() && strategy.equals("OnDelete")) {
-        problems.add(Causes.of(context, "OnDelete", workload.displayName(), deletion.oneOf(old))
-            .of(PodState.names(old)));
+        problems.add(
+            Causes.of(context, "OnDelete", workload.displayName(), deletion.deleteFirstSafe(old))
+                .of(PodState.names(old)));
       } else if (!old.isEmpty() && hasPartition(workload)) {
         problems.add(
             Causes.of(context, "partition", workload.displayName()).of(PodState.names(old)));
@@ -45,14 +47,16 @@ record StaleRevisions(StatusContext context) {
   Problem of(PodState pod, Problem problem) {
     PodDeletion deletion = new PodDeletion(context);
     boolean isRepaired = context.workloadOf(pod).stream()
-        .filter(each -> pod.isOlderThan(each) && !hasPartition(each))
+        .filter(each -> pod.hasOldRevision(each) && !hasPartition(each))
         .anyMatch(each -> context.live().podsOf(each).stream()
-            .allMatch(other -> other.isOlderThan(each) || !other.isFailing()));
+            .allMatch(other -> other.hasOldRevision(each) || !other.isFailing()));
     if (!isRepaired || problem.isInfo() || pod.isTerminating()) {
       return deletion.inRollout(pod, problem);
     }
-    String delete = deletion.oneOf(List.of(pod));
-    return OF_TEMPLATE.matcher(problem.what() + " " + problem.help()).find()
+    String delete = deletion.deleteFirstSafe(List.of(pod));
+    return FIXABLE_BY_NEW_TEMPLATE
+            .matcher(problem.what() + " " + problem.help())
+            .find()
         ? Causes.of(context, "old revision", delete).of(problem.pods()).seen(problem.what())
         : problem.help(problem.help() + ". If the new revision removes the cause, " + delete);
   }
@@ -60,7 +64,7 @@ record StaleRevisions(StatusContext context) {
   /** Reports rolling updates that are in progress. */
   List<Problem> inProgress() {
     return context.live().ofKind("StatefulSet").stream()
-        .map(new PodDeletion(context)::old)
+        .map(new PodDeletion(context)::outdatedPods)
         .filter(old -> !old.isEmpty())
         .map(old -> Causes.of(context, "rolling update").of(PodState.names(old)))
         .toList();

@@ -34,7 +34,7 @@ record StartProblems(StatusContext context) {
    * Matches messages to skip, because an older event has the real cause or the error is transient.
    * For example, a newly started kubelet has not cached ConfigMaps and Secrets yet.
    */
-  private static final Pattern PASSING =
+  private static final Pattern IGNORED_MESSAGES =
       Pattern.compile("^Unable to attach or mount|failed to sync \\w+ cache|not registered$");
 
   /** Returns why a pod has no running container yet. */
@@ -44,7 +44,8 @@ record StartProblems(StatusContext context) {
         Problem starting = starting(pod, true);
         return event.reason().equals("Pulling") ? starting.seen(event) : starting;
       }
-      if (FAILURES.contains(event.reason()) && !PASSING.matcher(event.message()).find()) {
+      if (FAILURES.contains(event.reason())
+          && !IGNORED_MESSAGES.matcher(event.message()).find()) {
         return of(pod, "", event.reason() + ": " + event.message()).seen(event);
       }
     }
@@ -58,7 +59,7 @@ record StartProblems(StatusContext context) {
 
   private Problem of(PodState pod, String container, String message) {
     return new MissingObjectProblems(context)
-        .in(message, pod)
+        .fromMessage(message, pod)
         .or(() -> new ErrorContext(context, pod, container).explain("kubelet", message))
         .orElseThrow();
   }
@@ -94,12 +95,12 @@ record StartProblems(StatusContext context) {
    * after an hour.
    */
   private Problem unexplained(PodState pod) {
-    for (String map : pod.needed("ConfigMap")) {
+    for (String map : pod.requiredObjects("ConfigMap")) {
       if (context.isMissing("ConfigMap", map)) {
         return new MissingObjectProblems(context).object("ConfigMap", map);
       }
     }
-    List<String> secrets = pod.needed("Secret");
+    List<String> secrets = pod.requiredObjects("Secret");
     boolean isYoung = !context.isOlder(pod.since("PodScheduled"), 2);
     if (secrets.isEmpty() || isYoung) {
       return starting(pod, isYoung);
@@ -113,6 +114,6 @@ record StartProblems(StatusContext context) {
 
   private Problem starting(PodState pod, boolean isYoung) {
     return Causes.of(context, "pod starts", pod.name())
-        .as(isYoung ? Severity.INFO : Severity.WARNING);
+        .withSeverity(isYoung ? Severity.INFO : Severity.WARNING);
   }
 }

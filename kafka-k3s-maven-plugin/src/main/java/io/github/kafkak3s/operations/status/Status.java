@@ -27,7 +27,7 @@ public record Status(List<Problem> problems, String summary) {
    * How long to delay the first output line for Kafka's response, so that it can report whether
    * writes work.
    */
-  private static final Duration FIRST_LINE = Duration.ofSeconds(4);
+  private static final Duration FIRST_LINE_DELAY = Duration.ofSeconds(4);
 
   /**
    * Queries and diagnoses the cluster.
@@ -39,9 +39,9 @@ public record Status(List<Problem> problems, String summary) {
   public static Status of(
       CommittedManifests committed, ClusterQueries queries, Consumer<String> lines)
       throws ClusterUnreachableException {
-    Instant firstLine = Instant.now().plus(FIRST_LINE);
+    Instant firstLine = Instant.now().plus(FIRST_LINE_DELAY);
     StatusContext context = StatusContext.of(committed, queries, answers -> {
-      if (!Background.endsWithin(FIRST_LINE, answers)) {
+      if (!Background.endsWithin(FIRST_LINE_DELAY, answers)) {
         lines.accept(committed.name() + ": waiting for the API server, at most "
             + Kubectl.TIMEOUT.toSeconds() + " s");
       }
@@ -63,9 +63,9 @@ public record Status(List<Problem> problems, String summary) {
     }
     others(context, kafka, differences).forEach(lines);
     List<Problem> problems = new Diagnosis(context, differences).problems();
-    if (!context.logs().late().isEmpty()) {
+    if (!context.logs().timedOutPods().isEmpty()) {
       lines.accept(
-          "  not queried in time: the logs of " + Phrase.of(context.logs().late()));
+          "  not queried in time: the logs of " + Phrase.of(context.logs().timedOutPods()));
     }
     return new Status(
         problems,
@@ -86,7 +86,7 @@ public record Status(List<Problem> problems, String summary) {
           pod.name(),
           pod.nodeName().isEmpty() ? "–" : pod.nodeName(),
           roles(context.committed().node(pod.name())),
-          pod.isReady() ? Times.shown(pod.readySince()) : "not ready",
+          pod.isReady() ? Times.format(pod.readySince()) : "not ready",
           Integer.toString(pod.restarts())));
     }
     return rows.size() == 1 ? List.of() : aligned(rows);

@@ -89,7 +89,7 @@ record StatusContext(
         objects.error(),
         Stream.of(objects, cluster.join(), certificates.join())
             .map(QueryResult::lastError)
-            .map(Problem::shown)
+            .map(Problem::printable)
             .filter(error -> !error.isBlank())
             .toList());
   }
@@ -160,7 +160,7 @@ record StatusContext(
    * Returns the pods and StatefulSets of all namespaces, or an empty list if the query is forbidden
    * or times out.
    */
-  List<K8sObject> everywhere() {
+  List<K8sObject> allNamespaceObjects() {
     try {
       return LiveObjects.read("the answer for all namespaces", queries.allPods().text())
           .all();
@@ -183,7 +183,7 @@ record StatusContext(
 
   /** Returns the reason why host names do not resolve, or empty if they resolve. */
   Optional<Problem> dnsProblem() {
-    return dns.problem(nodes, kafka(), this::word);
+    return dns.problem(nodes, kafka(), this::placeholderValue);
   }
 
   /** Returns the pods that run Kafka. */
@@ -200,7 +200,9 @@ record StatusContext(
   }
 
   Optional<K8sObject> workloadOf(PodState pod) {
-    return live.ofKind("StatefulSet").stream().filter(each -> pod.isOf(each)).findFirst();
+    return live.ofKind("StatefulSet").stream()
+        .filter(each -> pod.isOwnedBy(each))
+        .findFirst();
   }
 
   /** Returns the existing PVCs of a pod. */
@@ -226,8 +228,8 @@ record StatusContext(
    * Returns whether only the tools fail to connect, because they read a Secret that Kafka rejected
    * and does not use.
    */
-  boolean isToolsFault() {
-    return kafka().isTlsFault()
+  boolean isToolsOnlyFailure() {
+    return kafka().hasTlsError()
         && certificatesInUse().stream()
             .anyMatch(each -> each.refusal().isPresent() && each.end().isAfter(time));
   }
@@ -241,7 +243,7 @@ record StatusContext(
     List<CertificateInUse> all = certificatesInUse();
     Instant created = Times.of(pod.object(), "metadata", "creationTimestamp").orElse(Instant.MIN);
     Instant failed = failure.start().or(failure::time).orElse(time);
-    return !kafka().isTlsFault()
+    return !kafka().hasTlsError()
         && all.stream().allMatch(each -> each.refusal().isEmpty() && each.end().isAfter(time))
         && all.stream()
             .anyMatch(each -> each.since().isAfter(created) && each.inAllPods().isAfter(failed));
@@ -318,18 +320,18 @@ record StatusContext(
 
   /** Returns a kubectl command for Kafka's namespace. */
   String kubectl(String arguments) {
-    return word("kubectl") + " " + arguments;
+    return placeholderValue("kubectl") + " " + arguments;
   }
 
   /** Resolves a {@code {placeholder}} from {@code errors.yaml} that does not depend on a pod. */
-  String word(String word) {
+  String placeholderValue(String word) {
     if (word.startsWith("correct ")) {
       String[] fields = word.substring("correct ".length()).split(" \\| ");
-      return committed.correct(fields[0], fields[fields.length - 1]);
+      return committed.correctionHelp(fields[0], fields[fields.length - 1]);
     }
     if (word.startsWith("edit ")) {
       String[] edits = word.substring("edit ".length()).split(" \\| ");
-      return committed.isOurs()
+      return committed.isGenerated()
           ? edits[0] + CommittedManifests.APPLY_EDIT
           : edits[edits.length - 1];
     }
@@ -343,17 +345,17 @@ record StatusContext(
       case "kubectl" ->
         "kubectl" + (committed.namespace().isEmpty() ? "" : " -n " + committed.namespace());
       case "class" ->
-        word("correct storage.class of the node pool | storageClassName")
+        placeholderValue("correct storage.class of the node pool | storageClassName")
             .replace(":generate", ":generate -Dkafka-k3s.accept=KK9506");
       // Annotating a pod makes the kubelet refresh its volumes immediately.
       case "refresh" ->
         "A corrected Secret reaches the pods, and this goal, within 90 seconds; at once after "
             + kubectl("annotate pod " + String.join(" ", PodState.names(pods()))
                 + " --overwrite kafka-k3s/refreshed=" + time.getEpochSecond());
-      case "apply" -> committed.apply();
+      case "apply" -> committed.applyCommand();
       case "namespace" -> committed.namespace();
       case "restart" -> new PodDeletion(this).rollingRestart();
-      case "unready" -> new PodDeletion(this).oneOf(pods(pod -> !pod.isReady()));
+      case "unready" -> new PodDeletion(this).deleteFirstSafe(pods(pod -> !pod.isReady()));
       case "cordoned" -> nodes.cordoned().isEmpty() ? "<node>" : String.join(" ", nodes.cordoned());
       case "cordoned nodes" -> subject(nodes.cordoned(), "is", "are");
       default -> throw new IllegalArgumentException(word);

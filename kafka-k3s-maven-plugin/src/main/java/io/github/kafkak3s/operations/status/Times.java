@@ -29,7 +29,7 @@ final class Times {
   }
 
   /**
-   * Parses a time in the format of {@link #shown}, or in the format that Java uses for certificate
+   * Parses a time in the format of {@link #format}, or in the format that Java uses for certificate
    * dates.
    */
   static Optional<Instant> ofMessage(String text) {
@@ -41,11 +41,11 @@ final class Times {
   }
 
   /** Formats a time like {@code 2026-12-20 18:34:12Z}, or returns a dash if it is absent. */
-  static String shown(Optional<Instant> time) {
-    return time.map(Times::shown).orElse("–");
+  static String format(Optional<Instant> time) {
+    return time.map(Times::format).orElse("–");
   }
 
-  static String shown(Instant time) {
+  static String format(Instant time) {
     return time.truncatedTo(ChronoUnit.SECONDS).toString().replace('T', ' ');
   }
 }

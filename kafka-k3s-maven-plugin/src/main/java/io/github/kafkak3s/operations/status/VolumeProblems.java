@@ -28,7 +28,7 @@ record VolumeProblems(StatusContext context) {
 
   /** Returns the problem of a pod whose PVC was deleted. */
   Problem deleted(PodState pod) {
-    return Causes.of(context, "deleted claim", new PodDeletion(context).withDisk(pod));
+    return Causes.of(context, "deleted claim", new PodDeletion(context).deleteWithDisk(pod));
   }
 
   /**

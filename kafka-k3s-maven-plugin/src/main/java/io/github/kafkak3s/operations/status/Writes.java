@@ -42,8 +42,8 @@ record Writes(StatusContext context) {
           ? YES
           : NO + (blocked == all ? "" : " to %s of %s partitions".formatted(blocked, all));
     }
-    boolean isOfTools = context.isToolsFault() || kafka.hasUnusableFiles();
-    if (kafka.isTlsFault() && !isOfTools) {
+    boolean isOfTools = context.isToolsOnlyFailure() || kafka.hasUnusableFiles();
+    if (kafka.hasTlsError() && !isOfTools) {
       return CONNECTED + "TLS rejects new connections";
     }
     boolean hasMajority = context.controllers().hasMajority() || context.hasLeader();
@@ -58,7 +58,8 @@ record Writes(StatusContext context) {
     }
     // The number of brokers that can be down while partitions with default settings accept writes.
     int spare = number(brokers.get(0), "default.replication.factor") - minimum;
-    String answer = kafka.fault().isEmpty() ? "has not answered" : "rejected a new connection";
+    String answer =
+        kafka.clientError().isEmpty() ? "has not answered" : "rejected a new connection";
     return (down <= spare ? YES + ", as far as the pods show" : "unknown whether " + YES)
         + (isOfTools ? " (Kafka's tools cannot use the Secret)" : " (Kafka " + answer + ")");
   }

@@ -27,12 +27,13 @@ class AvailableMemoryTest {
   }
 
   @Test
-  void whereTheSystemSaysNothingNothingIsRefused() {
-    assertDoesNotThrow(() -> new AvailableMemory(root).refuse(1_000_000, "all of it", ""));
+  void assumesUnlimitedMemoryWithoutProcFiles() {
+    assertDoesNotThrow(
+        () -> new AvailableMemory(root).requireAvailable(1_000_000, "all of it", ""));
   }
 
   @Test
-  void machineAloneDecidesWhereNoGroupHasALimit() throws IOException {
+  void usesMemAvailableWithoutCgroupLimit() throws IOException {
     file("proc/meminfo", "MemTotal: 8000000 kB\nMemAvailable:    4096000 kB\n");
     file("sys/fs/cgroup/memory.max", "max\n");
     file("sys/fs/cgroup/memory.current", "1048576\n");
@@ -40,7 +41,7 @@ class AvailableMemoryTest {
   }
 
   @Test
-  void groupsLimitCountsAndItsFilesCanBeGivenBack() throws IOException {
+  void appliesCgroupLimitAndCountsPageCacheAsFree() throws IOException {
     file("proc/meminfo", "MemAvailable: 4096000 kB\n");
     file("sys/fs/cgroup/memory.max", "1073741824\n");
     file("sys/fs/cgroup/memory.current", "536870912\n");
@@ -49,7 +50,7 @@ class AvailableMemoryTest {
   }
 
   @Test
-  void anyGroupAboveTheProcessMayBeTheTightest() throws IOException {
+  void appliesLimitOfParentCgroup() throws IOException {
     file("proc/meminfo", "MemAvailable: 4096000 kB\n");
     file("proc/self/cgroup", "0::/ci.slice/job-1\n");
     file("sys/fs/cgroup/ci.slice/memory.max", "314572800\n");
@@ -60,7 +61,7 @@ class AvailableMemoryTest {
   }
 
   @Test
-  void groupsOfTheFirstKindAreRead() throws IOException {
+  void readsCgroupV1Files() throws IOException {
     file("proc/meminfo", "MemAvailable: 4096000 kB\n");
     file("proc/self/cgroup", "5:cpu:/a\n4:memory:/docker/1\n");
     file("sys/fs/cgroup/memory/docker/1/memory.limit_in_bytes", "209715200\n");
@@ -70,12 +71,13 @@ class AvailableMemoryTest {
   }
 
   @Test
-  void refusalNamesBothFiguresAndWhatToDo() throws IOException {
+  void errorIncludesRequiredAndAvailableMemoryAndHelp() throws IOException {
     file("proc/meminfo", "MemAvailable: 409600 kB\n");
-    assertDoesNotThrow(() -> new AvailableMemory(root).refuse(400, "a broker", ""));
+    assertDoesNotThrow(() -> new AvailableMemory(root).requireAvailable(400, "a broker", ""));
     String message = assertThrows(
             LocalException.class,
-            () -> new AvailableMemory(root).refuse(401, "a broker, a client", "Close it."))
+            () ->
+                new AvailableMemory(root).requireAvailable(401, "a broker, a client", "Close it."))
         .getMessage();
     assertTrue(message.contains("401 MiB of memory (a broker, a client)"), message);
     assertTrue(message.contains("400 MiB left"), message);

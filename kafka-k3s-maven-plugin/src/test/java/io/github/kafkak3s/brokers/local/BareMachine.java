@@ -15,7 +15,7 @@ import java.util.Map;
 public final class BareMachine implements AutoCloseable {
   private final RunDirectory directory;
   private final Loopback loopback;
-  private final Children children;
+  private final ChildProcesses children;
   private final JavaCommand java;
   private final DefaultLogging logging;
   private final Path hosts;
@@ -32,7 +32,7 @@ public final class BareMachine implements AutoCloseable {
       lines.add(address(number) + " " + names.get(number));
     }
     this.hosts = Files.write(directory.path().resolve("hosts"), lines);
-    this.children = new Children();
+    this.children = new ChildProcesses();
   }
 
   private BareMachine(String release, BareMachine machine) throws IOException {
@@ -111,7 +111,7 @@ public final class BareMachine implements AutoCloseable {
   }
 
   /** Starts an external client that resolves only the names in the given hosts file. */
-  public Process startOutside(Path hosts, String mainClass, List<String> arguments, Path log)
+  public Process startExternalClient(Path hosts, String mainClass, List<String> arguments, Path log)
       throws IOException {
     List<String> options = List.of("-Xmx96m", logging.option());
     return startChild(java.line(options, hosts, mainClass, arguments), log);

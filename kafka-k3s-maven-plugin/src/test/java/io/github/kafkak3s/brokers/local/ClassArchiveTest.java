@@ -70,7 +70,7 @@ class ClassArchiveTest {
   private String run(List<String> options) throws Exception {
     List<String> command = new ArrayList<>();
     command.add(Path.of(System.getProperty("java.home"), "bin", "java").toString());
-    command.addAll(JavaCommand.SMALL);
+    command.addAll(JavaCommand.LOW_FOOTPRINT_OPTIONS);
     command.addAll(options);
     command.addAll(List.of("-Xlog:class+load", "-cp", jar.toString(), Program.class.getName()));
     Process process = new ProcessBuilder(command).redirectErrorStream(true).start();
@@ -96,14 +96,14 @@ class ClassArchiveTest {
   }
 
   @Test
-  void whereThereIsTooLittleMemoryNoneIsMade() throws Exception {
+  void skipsRecordingWhenDisabled() throws Exception {
     ClassArchive archive = archive(true);
-    archive.forgo();
+    archive.disableRecording();
     assertEquals(List.of(), archive.recording());
   }
 
   @Test
-  void whatARunHasRecordedTheNextReads() throws Exception {
+  void reusesArchiveFromPreviousRun() throws Exception {
     ClassArchive first = archive(true);
     assertEquals(List.of(), first.options());
     List<String> recording = first.recording();
@@ -117,14 +117,14 @@ class ClassArchiveTest {
   }
 
   @Test
-  void nothingIsRecordedUnasked() throws Exception {
+  void recordsOnlyWhenRequested() throws Exception {
     assertEquals(List.of(), archive(false).recording());
     archive(false).keep();
     assertFalse(Files.exists(kept));
   }
 
   @Test
-  void ofOtherJarsNothingIsRead() throws Exception {
+  void ignoresArchiveWhenJarsChange() throws Exception {
     record();
     Files.setLastModifiedTime(
         jar, FileTime.from(Instant.now().minus(1, ChronoUnit.DAYS).truncatedTo(ChronoUnit.DAYS)));
@@ -133,7 +133,7 @@ class ClassArchiveTest {
   }
 
   @Test
-  void whatWasCutOrChangedIsRemovedAndNotRead() throws Exception {
+  void deletesTruncatedOrCorruptArchive() throws Exception {
     record();
     Path file = files().get(0);
     byte[] bytes = Files.readAllBytes(file);
@@ -153,7 +153,7 @@ class ClassArchiveTest {
   }
 
   @Test
-  void onlyTheLastFewAreKept() throws Exception {
+  void keepsOnlyMostRecentArchives() throws Exception {
     Files.createDirectories(kept);
     for (int i = 0; i < 9; i++) {
       Path old = Files.writeString(kept.resolve("old-" + i + ".jsa"), "old");
@@ -173,7 +173,7 @@ class ClassArchiveTest {
   }
 
   @Test
-  void whereNothingCanBeKeptAllGoesOn() throws Exception {
+  void toleratesUnwritableArchiveDirectory() throws Exception {
     Files.writeString(kept, "a file where the directory should be");
     record();
     assertEquals(List.of(), archive(true).options());

@@ -91,7 +91,7 @@ class DyingParentTest {
   /**
    * Kills the parent in the given phase and asserts that its children exit and release their port.
    */
-  private void assertNothingStays(String moment, boolean isSigkill) throws Exception {
+  private void assertChildrenExitWithParent(String moment, boolean isSigkill) throws Exception {
     Process parent = new ProcessBuilder(
             Path.of(System.getProperty("java.home"), "bin", "java").toString(),
             "-XX:TieredStopAtLevel=1",
@@ -139,10 +139,10 @@ class DyingParentTest {
   }
 
   @Test
-  void nothingStaysAndTheNextRunFindsItsDirectoryFree() throws Exception {
-    assertNothingStays("format", true);
-    assertNothingStays("start", true);
-    assertNothingStays("ready", false);
+  void childrenExitWithParentAndDirectoryIsReusable() throws Exception {
+    assertChildrenExitWithParent("format", true);
+    assertChildrenExitWithParent("start", true);
+    assertChildrenExitWithParent("ready", false);
     try (Stream<Path> disks = Files.walk(directory.resolve("local"))) {
       assertEquals(
           List.of(), disks.filter(each -> each.endsWith("meta.properties")).toList());

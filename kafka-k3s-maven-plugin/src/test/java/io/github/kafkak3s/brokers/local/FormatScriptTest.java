@@ -154,7 +154,7 @@ class FormatScriptTest {
 
   @ParameterizedTest
   @MethodSource("shells")
-  void aControllerAsksTheOthersUntilItsDiskIsFormatted(Shell shell) throws Exception {
+  void controllerRunsEmptyDiskCheckUntilFormatted(Shell shell) throws Exception {
     Init init =
         new Init(shell, "three-combined", "4.3.1", "kafka-1", "echo \"$@\"", "echo asks \"$@\"");
     Path metadata = init.meta("data").resolveSibling("__cluster_metadata-0");
@@ -182,7 +182,7 @@ class FormatScriptTest {
 
   @ParameterizedTest
   @MethodSource("shells")
-  void aPodKeepsTheFilesThatItWasFormattedWith(Shell shell) throws Exception {
+  void podKeepsConfigCopyUntilDiskIsReformatted(Shell shell) throws Exception {
     Init init = new Init(shell, "three-combined", "kafka-1", "test ! -f \"$0.fails\"");
     Path copy = Files.createDirectories(directory.resolve("copy"));
     Path kept = copy.resolve("kafka-1.properties");
@@ -206,7 +206,7 @@ class FormatScriptTest {
 
   @ParameterizedTest
   @MethodSource("shells")
-  void leavesRecordsOfAnotherInstallationAlone(Shell shell) throws Exception {
+  void refusesDiskWithDataFromAnotherInstallation(Shell shell) throws Exception {
     for (String directory : List.of("data", ".", "kafka-log1")) {
       Init init = new Init(shell, "three-combined", "kafka-1", "echo \"$@\"");
       Path other = init.disks
@@ -226,7 +226,7 @@ class FormatScriptTest {
 
   @ParameterizedTest
   @MethodSource("shells")
-  void goesOnWithTheDirectoryOfItsNode(Shell shell) throws Exception {
+  void reusesExistingLogDirectoryOfSameNodeId(Shell shell) throws Exception {
     Init init = new Init(shell, "taken-over", "kafka-1", "echo \"$@\"");
     Path volume = init.disks.resolve("data");
     Files.createDirectories(volume.resolve("kafka-log2"));
@@ -242,7 +242,7 @@ class FormatScriptTest {
    */
   @ParameterizedTest
   @MethodSource("shells")
-  void isNoVoterWithTheDiskOfAClusterWithZooKeeper(Shell shell) throws Exception {
+  void refusesZooKeeperDiskOnController(Shell shell) throws Exception {
     Init init = new Init(shell, "three-combined", "kafka-1", "echo \"$@\"");
     Files.createDirectories(init.meta("data").resolveSibling("orders-0"));
     Files.writeString(init.meta("data"), "version=0\nbroker.id=1\n");
@@ -260,7 +260,7 @@ class FormatScriptTest {
 
   /** Uses the real {@code kafka-storage} tool, with the metadata log on the first of two disks. */
   @Test
-  void kafkaFormatsEveryEmptyDiskAndLeavesOthersAlone() throws Exception {
+  void storageToolFormatsOnlyEmptyDisks() throws Exception {
     try (BareMachine machine = BareMachine.of(BY_POLICY, List.of("kafka-0"))) {
       String tool = machine.command("-Xmx96m", "kafka.tools.StorageTool", List.of()).stream()
           .map(word -> "'" + word + "'")

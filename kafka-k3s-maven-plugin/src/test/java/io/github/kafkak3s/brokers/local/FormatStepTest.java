@@ -42,9 +42,9 @@ class FormatStepTest {
   }
 
   @Test
-  void clusterFormsHereThoughItHasFormedElsewhereAndThenTheGuardHolds() throws Exception {
+  void ignoresBootstrapFalseOnlyOnFirstFormat() throws Exception {
     try (LocalCluster cluster = formed("bootstrap=false");
-        Children children = new Children()) {
+        ChildProcesses children = new ChildProcesses()) {
       assertEquals(
           List.of(new LocalChange(
               List.of("kafka-0", "kafka-1", "kafka-2"),
@@ -76,7 +76,7 @@ class FormatStepTest {
 
   /** The bundle's empty-disk check allows the format without a {@code reformat} entry. */
   @Test
-  void aLostDiskOfAControllerIsFormattedOnceTheOthersConfirm() throws Exception {
+  void formatsLostControllerDiskAfterOtherControllersConfirm() throws Exception {
     ManifestModel bundle = LocalBundles.golden("smallest");
     try (LocalCluster cluster = LocalCluster.prepare(
         bundle,
@@ -84,7 +84,7 @@ class FormatStepTest {
         LocalBundles.jars("4.3.1"),
         new LocalSettings(
             directory.resolve("run"), Addressing.OWN_ADDRESSES, Optional.empty(), false))) {
-      LocalBundles.serve(cluster);
+      LocalBundles.startAndAwaitReady(cluster);
       LocalPod pod = cluster.pods().get(1);
       pod.kill();
       pod.loseDisks();
@@ -96,7 +96,7 @@ class FormatStepTest {
   }
 
   @Test
-  void podThatReformatNamesIsNotGuarded() throws Exception {
+  void skipsGuardForPodListedInReformat() throws Exception {
     try (LocalCluster cluster = formed("bootstrap=false\n    reformat=kafka-1")) {
       assertEquals(
           List.of("kafka-0", "kafka-2"),
@@ -107,7 +107,7 @@ class FormatStepTest {
     }
   }
 
-  private static Optional<String> format(PodPlan plan, Children children, boolean isForming)
+  private static Optional<String> format(PodPlan plan, ChildProcesses children, boolean isForming)
       throws Exception {
     return plan.format().run(children, plan.directory(), plan.disks(), plan.log(), isForming);
   }

@@ -27,7 +27,7 @@ class HostsFileTest {
   }
 
   @Test
-  void servicesLeadToTheirPodsAndHeadlessOnesNameThem() {
+  void resolvesServiceNamesAndHeadlessPodNames() {
     assertEquals(
         List.of(
             "127.1.2.0 " + names("events-peers"),
@@ -39,24 +39,22 @@ class HostsFileTest {
             "127.1.2.0 " + names("events"),
             "127.1.2.1 " + names("events"),
             "127.1.2.2 " + names("events")),
-        lines(LocalBundles.foreign("environment")));
+        lines(LocalBundles.handWritten("environment")));
   }
 
   @Test
-  void podThatNeedsTheOthersToBecomeReadyHasNoNameBeforeUnlessItIsPublished(@TempDir Path directory)
-      throws Exception {
+  void omitsPodNamesWithoutPublishNotReadyAddresses(@TempDir Path directory) throws Exception {
     assertEquals(
         List.of(
             "127.1.2.0 " + names("events"),
             "127.1.2.1 " + names("events"),
             "127.1.2.2 " + names("events")),
-        lines(LocalBundles.foreign(
+        lines(LocalBundles.handWritten(
             "environment", directory, "  publishNotReadyAddresses: true\n", "")));
   }
 
   @Test
-  void podThatFindsItselfWithoutTheServiceIsPublishedOnceItIsReady(@TempDir Path directory)
-      throws Exception {
+  void publishesPodThatBecomesReadyWithoutDns(@TempDir Path directory) throws Exception {
     String own = "events-0.events.default.svc.cluster.local";
     ManifestModel bundle = LocalBundles.changed(
         Map.of("one-node.yaml", Files.readString(CaseFiles.group("lint/bases/one-node.yaml"))),
@@ -69,8 +67,7 @@ class HostsFileTest {
   }
 
   @Test
-  void namespaceThatIsGivenToKubectlIsTheOneThatHostsName(@TempDir Path directory)
-      throws Exception {
+  void infersUnsetNamespaceFromHostNames(@TempDir Path directory) throws Exception {
     ManifestModel bundle = LocalBundles.changed(
         Map.of("one-node.yaml", Files.readString(CaseFiles.group("lint/bases/one-node.yaml"))),
         directory,
@@ -81,7 +78,7 @@ class HostsFileTest {
   }
 
   @Test
-  void serviceThatDoesNotGovernNamesNoPod(@TempDir Path directory) throws Exception {
+  void omitsPodNamesForNonGoverningService(@TempDir Path directory) throws Exception {
     assertEquals(
         List.of(
             "127.1.2.0 " + names("events-peers"),
@@ -90,13 +87,13 @@ class HostsFileTest {
             "127.1.2.0 " + names("events"),
             "127.1.2.1 " + names("events"),
             "127.1.2.2 " + names("events")),
-        lines(LocalBundles.foreign(
+        lines(LocalBundles.handWritten(
             "environment", directory, "serviceName: events-peers", "serviceName: other")));
   }
 
   @Test
-  void podKnowsItself() {
-    ManifestModel bundle = LocalBundles.foreign("environment");
+  void includesPodsOwnHostName() {
+    ManifestModel bundle = LocalBundles.handWritten("environment");
     KafkaNode node = bundle.nodes().get(1);
     assertEquals(
         "127.1.2.3 events-1.events-peers.streaming.svc.cluster.local events-1",
@@ -104,13 +101,13 @@ class HostsFileTest {
   }
 
   @Test
-  void portOfAServiceThatIsNotThePodsIsLeftOut(@TempDir Path directory) throws Exception {
-    ManifestModel bundle = LocalBundles.foreign(
+  void reportsServicePortThatDiffersFromTargetPort(@TempDir Path directory) throws Exception {
+    ManifestModel bundle = LocalBundles.handWritten(
         "environment",
         directory,
         "  - name: client\n    port: 9092\n    targetPort: client",
         "  - name: client\n    port: 80\n    targetPort: client");
-    List<String> untried = new HostsFile(bundle, bundle.clusters().get(0)).untried();
+    List<String> untried = new HostsFile(bundle, bundle.clusters().get(0)).unsimulatedPorts();
     assertEquals(2, untried.size(), untried::toString);
     assertEquals(
         "port 80 of Service events (deploy/services.yaml:45:5): Services are not simulated, connect to"

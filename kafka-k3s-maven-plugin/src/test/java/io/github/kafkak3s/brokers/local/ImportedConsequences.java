@@ -63,21 +63,21 @@ class ImportedConsequences {
 
   @ParameterizedTest
   @MethodSource("names")
-  void clustersServe(String name) throws Exception {
+  void importedClusterBecomesReady(String name) throws Exception {
     Path file = CaseFiles.group("import").resolve(name);
     Findings findings = new Findings();
     Optional<Compilation> compilation = KafkaCompiler.compile(file.getParent(), file, findings);
     assertEquals(List.of(), findings.sorted());
     Bundle bundle = compilation.orElseThrow().bundles().get(0);
     CaseFiles.replace(directory.resolve("deploy"), bundle.files());
-    ManifestModel observed = LocalBundles.observed(directory.resolve("deploy"));
+    ManifestModel observed = LocalBundles.loadModel(directory.resolve("deploy"));
     try (LocalCluster cluster = LocalCluster.prepare(
         observed,
         observed.clusters().get(0),
         LocalBundles.jars(release(file)),
         new LocalSettings(
             directory.resolve("run"), Addressing.OWN_ADDRESSES, Optional.empty(), false))) {
-      LocalBundles.serve(cluster);
+      LocalBundles.startAndAwaitReady(cluster);
       Optional<Provisioner> provisioner = Provisioner.start(observed, cluster);
       if (provisioner.isPresent()) {
         long end = System.nanoTime() + TimeUnit.SECONDS.toNanos(SECONDS);

@@ -67,7 +67,7 @@ class InSyncScriptTest {
         Files.createDirectories(place.resolve(kept));
       }
       starts(100);
-      answers("echo 'Error while executing topic command : no topics are known'; exit 1");
+      stubTool("echo 'Error while executing topic command : no topics are known'; exit 1");
     }
 
     /** Adds replicas of three partitions across two disks. */
@@ -84,17 +84,17 @@ class InSyncScriptTest {
           "1 (java) S 0 1 1 0 -1 4194560 9 8 7 6 5 4 3 2 20 0 80 0 %s 6 7".formatted(moment));
     }
 
-    void answers(String script) throws IOException {
+    void stubTool(String script) throws IOException {
       Path tool = Files.writeString(place.resolve("tool"), "#!/bin/sh\n" + script + "\n");
       assertTrue(tool.toFile().setExecutable(true));
     }
 
     void prints(String lines) throws IOException {
       Path file = Files.writeString(place.resolve("lines"), lines);
-      answers("echo \"$@\" >'" + place.resolve("asked") + "'; cat '" + file + "'");
+      stubTool("echo \"$@\" >'" + place.resolve("asked") + "'; cat '" + file + "'");
     }
 
-    String asked() throws IOException {
+    String toolArguments() throws IOException {
       return Files.readString(place.resolve("asked")).strip();
     }
 
@@ -117,7 +117,7 @@ class InSyncScriptTest {
 
   @ParameterizedTest
   @MethodSource("shells")
-  void countsTheOwnReplicasThatAreNotInSync(Shell shell) throws Exception {
+  void countsOwnOutOfSyncReplicas(Shell shell) throws Exception {
     Pod pod = new Pod(shell).withReplicas();
     for (String line : BEHIND) {
       pod.prints(OTHERS + line);
@@ -128,16 +128,16 @@ class InSyncScriptTest {
     assertEquals(
         "--command-config x --bootstrap-server kafka-0.kafka:9091 --describe"
             + " --under-replicated-partitions",
-        pod.asked());
+        pod.toolArguments());
   }
 
   @ParameterizedTest
   @MethodSource("shells")
-  void asksNoMoreOnceAllAreInSyncUntilKafkaStartsAgain(Shell shell) throws Exception {
+  void cachesSuccessUntilKafkaRestarts(Shell shell) throws Exception {
     Pod pod = new Pod(shell).withReplicas();
     pod.prints(OTHERS);
     assertEquals("0", pod.run());
-    pod.answers("echo asked; exit 1");
+    pod.stubTool("echo asked; exit 1");
     assertEquals("0", pod.run());
     pod.starts(101);
     assertEquals("1 kafka-0 does not respond to kafka-topics.", pod.run());
@@ -147,13 +147,13 @@ class InSyncScriptTest {
 
   @ParameterizedTest
   @MethodSource("shells")
-  void aBrokerWithoutReplicasAsksNothing(Shell shell) throws Exception {
+  void passesWithoutQueryWhenBrokerHasNoReplicas(Shell shell) throws Exception {
     assertEquals("0", new Pod(shell).run());
   }
 
   @ParameterizedTest
   @MethodSource("shells")
-  void saysWhyKafkaDoesNotRespond(Shell shell) throws Exception {
+  void includesToolErrorWhenKafkaDoesNotRespond(Shell shell) throws Exception {
     assertEquals(
         "1 kafka-0 does not respond to kafka-topics."
             + " Error while executing topic command : no topics are known",
@@ -162,7 +162,7 @@ class InSyncScriptTest {
 
   @ParameterizedTest
   @MethodSource("shells")
-  void anUnreadableDiskIsNoEmptyOne(Shell shell) throws Exception {
+  void failsWhenDiskIsUnreadable(Shell shell) throws Exception {
     Pod pod = new Pod(shell).withReplicas();
     RunDirectory.delete(pod.place.resolve("data-1"));
     assertTrue(pod.run().startsWith("1 ls: "), pod::toString);

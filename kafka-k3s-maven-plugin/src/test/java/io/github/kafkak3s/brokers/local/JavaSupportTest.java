@@ -17,7 +17,7 @@ class JavaSupportTest {
 
   /** Without this check, the brokers would start and their clients would time out after minutes. */
   @Test
-  void passwordsAndTokensNeedANewerKafka() throws Exception {
+  void rejectsSaslWithOldKafkaOnJava23OrLater() throws Exception {
     List<KafkaNode> nodes = LocalBundles.golden("secured").nodes();
     LocalException refused =
         assertThrows(LocalException.class, () -> JavaSupport.check(release("3.9.0"), nodes, 25));

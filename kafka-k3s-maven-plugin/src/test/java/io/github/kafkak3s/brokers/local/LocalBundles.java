@@ -38,23 +38,23 @@ public final class LocalBundles {
 
   /** Loads the model of a golden bundle, such as {@code smallest}. */
   public static ManifestModel golden(String name) throws IOException {
-    return observed(GoldenBundles.deploy(name));
+    return loadModel(GoldenBundles.deploy(name));
   }
 
   /** Loads the model of a valid hand-written bundle, such as {@code environment}. */
-  public static ManifestModel foreign(String name) {
+  public static ManifestModel handWritten(String name) {
     try {
       Path directory = Jimfs.newFileSystem(Configuration.unix()).getPath("/" + name);
       CaseFiles.replace(directory, GoodBundles.texts(name));
-      return observed(directory);
+      return loadModel(directory);
     } catch (IOException e) {
       throw new UncheckedIOException(e);
     }
   }
 
   /** Writes a hand-written bundle to a directory with one text replaced, and loads its model. */
-  public static ManifestModel foreign(String name, Path directory, String text, String replacement)
-      throws IOException {
+  public static ManifestModel handWritten(
+      String name, Path directory, String text, String replacement) throws IOException {
     return changed(GoodBundles.texts(name), directory, each -> each.replace(text, replacement));
   }
 
@@ -65,11 +65,11 @@ public final class LocalBundles {
     changed.replaceAll((file, text) -> change.apply(text));
     assertNotEquals(texts, changed);
     CaseFiles.replace(directory, changed);
-    return observed(directory);
+    return loadModel(directory);
   }
 
   /** Loads the model of the only bundle in a directory tree. */
-  public static ManifestModel observed(Path directory) {
+  public static ManifestModel loadModel(Path directory) {
     Findings findings = new Findings();
     List<ManifestSet> sets = Manifests.read(directory, "deploy", findings);
     if (sets.size() != 1 || findings.hasErrors()) {
@@ -98,7 +98,7 @@ public final class LocalBundles {
   }
 
   /** Starts every pod of a cluster and waits until all are ready. */
-  public static void serve(LocalCluster cluster)
+  public static void startAndAwaitReady(LocalCluster cluster)
       throws IOException, InterruptedException, LocalException {
     for (LocalPod pod : cluster.pods()) {
       assertEquals(Optional.empty(), pod.start(), pod::name);

@@ -32,35 +32,35 @@ class LocalClusterConsequences {
     "single, 4.3.1",
     "zones-and-disks, 4.1.2"
   })
-  void podsOfOurBundlesServe(String name, String release) throws Exception {
-    assertServes(LocalBundles.golden(name), release, Addressing.OWN_ADDRESSES);
+  void generatedBundlesBecomeReady(String name, String release) throws Exception {
+    assertStartsAndRestarts(LocalBundles.golden(name), release, Addressing.OWN_ADDRESSES);
   }
 
   @ParameterizedTest(name = "{0} on Kafka {1}")
   @CsvSource({"environment, 4.0.2", "file, 4.0.2", "script, 4.0.2"})
-  void podsOfForeignBundlesServe(String name, String release) throws Exception {
-    assertServes(LocalBundles.foreign(name), release, Addressing.OWN_ADDRESSES);
+  void handWrittenBundlesBecomeReady(String name, String release) throws Exception {
+    assertStartsAndRestarts(LocalBundles.handWritten(name), release, Addressing.OWN_ADDRESSES);
   }
 
   @ParameterizedTest(name = "{0} on Kafka {1}")
   @CsvSource({"dedicated, 4.3.1", "outside, 4.3.1", "smallest, 3.9.2"})
-  void podsWithPortsOfTheirOwnServe(String name, String release) throws Exception {
-    assertServes(LocalBundles.golden(name), release, Addressing.OWN_PORTS);
+  void podsOnSharedAddressBecomeReady(String name, String release) throws Exception {
+    assertStartsAndRestarts(LocalBundles.golden(name), release, Addressing.OWN_PORTS);
   }
 
-  private void assertServes(ManifestModel bundle, String release, Addressing addressing)
+  private void assertStartsAndRestarts(ManifestModel bundle, String release, Addressing addressing)
       throws Exception {
     try (LocalCluster cluster = LocalCluster.prepare(
         bundle,
         bundle.clusters().get(0),
         LocalBundles.jars(release),
         new LocalSettings(directory, addressing, Optional.empty(), false))) {
-      LocalBundles.serve(cluster);
+      LocalBundles.startAndAwaitReady(cluster);
       List<LocalPod> pods = cluster.pods();
       LocalPod last = pods.get(pods.size() - 1);
       last.terminate();
       LocalBundles.await(last, State.DOWN);
-      assertEndedInOrder(last);
+      assertCleanShutdown(last);
       assertEquals(Optional.empty(), last.start());
       LocalBundles.awaitReady(last);
     }
@@ -70,7 +70,7 @@ class LocalClusterConsequences {
    * Expects exit code 143 for SIGTERM. If the signal arrives during startup, the shutdown hook in
    * {@code kafka.Kafka} may fail and halt with exit code 1 instead.
    */
-  private static void assertEndedInOrder(LocalPod pod) throws Exception {
+  private static void assertCleanShutdown(LocalPod pod) throws Exception {
     String log = Files.readString(pod.log());
     int expected = log.contains("Halting Kafka.") ? 1 : 143;
     assertEquals(Optional.of(expected), pod.exitCode(), log);

@@ -30,7 +30,7 @@ class LocalClusterTest {
   }
 
   @Test
-  void saysWhatIsOtherwiseHereAndWhereClientsConnect() throws Exception {
+  void reportsLocalChangesAndBootstrapServers() throws Exception {
     try (LocalCluster cluster = prepare(LocalBundles.golden("smallest"))) {
       assertEquals(
           List.of("kafka-0", "kafka-1", "kafka-2"),

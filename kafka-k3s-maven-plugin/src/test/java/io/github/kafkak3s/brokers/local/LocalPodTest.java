@@ -26,7 +26,7 @@ class LocalPodTest {
   Path directory;
 
   private PodPlan plan(FormatStep format, String script) throws Exception {
-    KafkaNode node = LocalBundles.foreign("environment").nodes().get(2);
+    KafkaNode node = LocalBundles.handWritten("environment").nodes().get(2);
     Path place = Files.createDirectories(directory.resolve("pod"));
     return new PodPlan(
         node,
@@ -71,7 +71,7 @@ class LocalPodTest {
 
   private void with(FormatStep format, String script, Action action) throws Exception {
     PodPlan plan = plan(format, script);
-    try (Children children = new Children()) {
+    try (ChildProcesses children = new ChildProcesses()) {
       action.on(new LocalPod(plan, children, none()));
     }
   }
@@ -87,7 +87,7 @@ class LocalPodTest {
   }
 
   @Test
-  void exitCodeAndWordsOfEveryStartAreKept() throws Exception {
+  void keepsExitCodeAndOutputAcrossRestarts() throws Exception {
     with(FormatStep.NOTHING, "echo $GREETING; exit 7", pod -> {
       assertEquals("events-2", pod.name());
       assertEquals(2, pod.id());
@@ -104,7 +104,7 @@ class LocalPodTest {
   }
 
   @Test
-  void refusalOfTheFormatStepIsReturnedAndNothingIsStarted() throws Exception {
+  void doesNotStartWhenFormatStepFails() throws Exception {
     with(step("echo not this disk; exit 1"), "echo started", pod -> {
       assertEquals(Optional.of("not this disk"), pod.start());
       assertEquals(State.DOWN, pod.state());
@@ -122,7 +122,7 @@ class LocalPodTest {
   }
 
   @Test
-  void formatStepIsSparedAsLongAsNothingHasChangedSinceItSucceeded() throws Exception {
+  void skipsFormatStepWhenDiskAndConfigAreUnchanged() throws Exception {
     Path config = Files.writeString(directory.resolve("server.properties"), "node.id=2");
     Path properties = directory.resolve("pod/disk/meta.properties");
     with(counted(config), "exec sleep 600", pod -> {
@@ -161,7 +161,7 @@ class LocalPodTest {
   }
 
   @Test
-  void formatStepThatFormatsNothingIsNeverSpared() throws Exception {
+  void repeatsFormatStepWhenDiskStaysUnformatted() throws Exception {
     with(step("echo formats"), "exec sleep 600", pod -> {
       startAndKill(pod);
       startAndKill(pod);
@@ -170,7 +170,7 @@ class LocalPodTest {
   }
 
   @Test
-  void podThatRunsIsNotStartedAgainAndKeepsItsDisks() throws Exception {
+  void rejectsStartAndDiskLossWhileRunning() throws Exception {
     with(FormatStep.NOTHING, "exec sleep 600", pod -> {
       assertEquals(Optional.empty(), pod.start());
       assertTrue(pod.pid().isPresent());
@@ -185,7 +185,7 @@ class LocalPodTest {
   }
 
   @Test
-  void terminationIsASignalAndLeavesTheProcessItsInput() throws Exception {
+  void terminateSendsSigtermWithoutClosingStdin() throws Exception {
     String script = "trap 'echo asked; exit 3' TERM; echo ready; while :; do sleep 0.05; done";
     with(FormatStep.NOTHING, script, pod -> {
       pod.start();
@@ -200,7 +200,7 @@ class LocalPodTest {
   }
 
   @Test
-  void lastErrorsAreThoseOfTheLogging() throws Exception {
+  void lastErrorsReturnsMostRecentErrorLines() throws Exception {
     with(FormatStep.NOTHING, "exit 0", pod -> {
       StringBuilder log = new StringBuilder("[2026-01-01 00:00:00,000] INFO an ERROR word (x)\n");
       for (int i = 0; i < 7; i++) {
@@ -216,7 +216,7 @@ class LocalPodTest {
   }
 
   @Test
-  void lastWordsOfAProcessThatCannotStartAreItsReason() throws Exception {
+  void lastErrorsReturnsOutputWhenJvmFailsToStart() throws Exception {
     String script =
         "echo; echo 'Error occurred during initialization of VM'; echo Too small; exit ";
     with(FormatStep.NOTHING, script + 1, pod -> {
@@ -234,9 +234,9 @@ class LocalPodTest {
   }
 
   @Test
-  void nothingIsStartedAfterTheEnd() throws Exception {
+  void rejectsStartAfterClose() throws Exception {
     PodPlan plan = plan(FormatStep.NOTHING, "echo started");
-    Children children = new Children();
+    ChildProcesses children = new ChildProcesses();
     children.close();
     assertThrows(LocalException.class, new LocalPod(plan, children, none())::start);
   }

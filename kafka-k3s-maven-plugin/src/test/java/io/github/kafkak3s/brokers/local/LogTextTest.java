@@ -7,7 +7,7 @@ import org.junit.jupiter.api.Test;
 
 class LogTextTest {
   @Test
-  void whatATraceSaysIsKeptWithoutItsFrames() {
+  void removesFramesButKeepsExceptionMessages() {
     assertEquals(
         "ERROR at start\njava.lang.IllegalArgumentException: node id 0 is no voter\n"
             + "Caused by: java.io.IOException: at last",
@@ -22,7 +22,7 @@ class LogTextTest {
   }
 
   @Test
-  void errorsNameTheirExceptions() {
+  void joinsErrorsWithTheirExceptions() {
     assertEquals(
         List.of(
             "ERROR Exiting Kafka (kafka.Kafka$): org.example.StartException: no login module:"

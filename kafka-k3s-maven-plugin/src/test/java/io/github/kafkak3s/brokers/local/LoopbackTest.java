@@ -18,7 +18,7 @@ import org.junit.jupiter.api.condition.OS;
 class LoopbackTest {
   @Test
   @EnabledOnOs(value = OS.LINUX, disabledReason = "one loopback address per pod")
-  void everyPodOfEveryRunHasAnAddressAndALocalhostOfItsOwn() throws Exception {
+  void assignsDistinctAddressesAcrossPodsAndRuns() throws Exception {
     try (Loopback one = Loopback.claim(2);
         Loopback other = Loopback.claim(2)) {
       List<String> addresses = Stream.of(one, other)
@@ -35,7 +35,7 @@ class LoopbackTest {
 
   @Test
   @EnabledOnOs(value = OS.LINUX, disabledReason = "one loopback address per pod")
-  void portsOfKafkaAreLeftToTheBundleAndToContainers() throws Exception {
+  void reservationAvoidsCommonKafkaPorts() throws Exception {
     for (int port : List.of(9092, 9093, 19092, 29092, 29093)) {
       Optional<ServerSocket> container = Loopback.bound("0.0.0.0", port);
       if (container.isEmpty()) {
@@ -51,7 +51,7 @@ class LoopbackTest {
   }
 
   @Test
-  void moreThanAHundredPodsAreRefused() {
+  void rejectsMoreThan100Pods() {
     assertEquals(
         "The cluster has 101 pods; at most 100 are run on one machine.",
         assertThrows(LocalException.class, () -> Loopback.claim(101)).getMessage());

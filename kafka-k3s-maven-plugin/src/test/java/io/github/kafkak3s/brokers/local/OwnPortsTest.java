@@ -76,7 +76,7 @@ class OwnPortsTest {
   }
 
   @Test
-  void everyListenerHasAPortOfItsOwnAndVotersKnowIt() throws Exception {
+  void assignsUniquePortsAndRewritesVoters() throws Exception {
     try (LocalCluster cluster = prepare("dedicated", "4.3.1", false)) {
       Set<Integer> ports = new HashSet<>();
       Map<Integer, Integer> quorum = new TreeMap<>();
@@ -115,7 +115,7 @@ class OwnPortsTest {
   }
 
   @Test
-  void twoClustersHaveTheirOwnPorts(@TempDir Path other) throws Exception {
+  void concurrentClustersUseDifferentPorts(@TempDir Path other) throws Exception {
     ManifestModel bundle = LocalBundles.golden("single");
     try (LocalCluster one = prepare("single", "4.3.1", false);
         LocalCluster two = LocalCluster.prepare(
@@ -130,7 +130,7 @@ class OwnPortsTest {
   }
 
   @Test
-  void fixedPortsAreOnesThatPeopleCanCount() throws Exception {
+  void assignsFixedPortsConsecutively() throws Exception {
     int port = freePorts();
     try (LocalCluster cluster = prepare(directory, "outside", "localhost", port)) {
       Map<String, String> servers = new LinkedHashMap<>();
@@ -144,7 +144,7 @@ class OwnPortsTest {
   }
 
   @Test
-  void takenPortIsNamedAndSoIsWhoCanHaveIt(@TempDir Path other) throws Exception {
+  void reportsUnavailablePortAndLikelyOwner(@TempDir Path other) throws Exception {
     int port = freePorts();
     try (ServerSocket container = Loopback.bound("127.0.0.1", port + 1).orElseThrow()) {
       assertEquals(
@@ -177,11 +177,11 @@ class OwnPortsTest {
   }
 
   @Test
-  void brokersServeAtTheSamePortAgain() throws Exception {
+  void reusesFixedPortAcrossRuns() throws Exception {
     int port = freePorts();
     for (int run = 0; run < 2; run++) {
       try (LocalCluster cluster = prepare(directory, "single", "localhost", port)) {
-        LocalBundles.serve(cluster);
+        LocalBundles.startAndAwaitReady(cluster);
         try (Admin admin = Admin.create(Map.of("bootstrap.servers", "127.0.0.1:" + port))) {
           assertEquals(
               List.of("localhost:" + port),
@@ -197,7 +197,7 @@ class OwnPortsTest {
   @EnabledOnOs(
       value = {OS.LINUX, OS.MAC},
       disabledReason = "removes files that are open")
-  void clusterThatACleanHasTakenTheFilesOfLeavesThoseOfTheNextAlone() throws Exception {
+  void closeAfterCleanKeepsFilesOfNextRun() throws Exception {
     LocalCluster cleaned = prepare("single", "4.3.1", false);
     RunDirectory.delete(directory);
     try (LocalCluster next = prepare("single", "4.3.1", false)) {
@@ -214,7 +214,7 @@ class OwnPortsTest {
   @EnabledOnOs(
       value = {OS.LINUX, OS.MAC},
       disabledReason = "removes files that are open")
-  void clusterThatACleanHasTakenTheFilesOfLeavesNoneInTheWay() throws Exception {
+  void closeAfterCleanDeletesLeftoverFiles() throws Exception {
     LocalCluster cleaned = prepare("single", "4.3.1", false);
     RunDirectory.delete(directory);
     // Simulate a broker that keeps writing briefly after the directory is deleted.
@@ -224,7 +224,7 @@ class OwnPortsTest {
   }
 
   @Test
-  void foldedClusterIsOneNodeWithOneCopyOfEverything() throws Exception {
+  void singleNodeModeSetsReplicaCountsToOne() throws Exception {
     try (LocalCluster cluster = prepare("dedicated", "4.3.1", true)) {
       LocalPod pod = cluster.pods().get(0);
       assertEquals(List.of(pod), cluster.pods());
@@ -269,7 +269,7 @@ class OwnPortsTest {
 
   /** Only the controllers' config requests client certificates, so the single node must add it. */
   @Test
-  void foldedNodeKnowsItself() throws Exception {
+  void singleNodeRequestsClientCertificateOnControllerListener() throws Exception {
     try (LocalCluster cluster = prepare("cert-manager", "4.3.1", true)) {
       assertEquals(
           "requested",
@@ -280,8 +280,8 @@ class OwnPortsTest {
 
   /** Uses a hand-written bundle that configures Kafka through environment variables. */
   @Test
-  void foldedClusterServesClientsOfThisMachine() throws Exception {
-    ManifestModel bundle = LocalBundles.foreign("environment");
+  void singleNodeServesLocalClients() throws Exception {
+    ManifestModel bundle = LocalBundles.handWritten("environment");
     try (LocalCluster cluster = LocalCluster.prepare(
         bundle,
         bundle.clusters().get(0),

@@ -17,7 +17,7 @@ class ParallelStartTest {
   private static final int PROCESSORS = Runtime.getRuntime().availableProcessors();
 
   @Test
-  void asManyAsThereAreProcessorsAreStartedAtATimeTheLastFirst() throws Exception {
+  void startsOnePodPerCpuInReverseOrder() throws Exception {
     List<Integer> pods = new ArrayList<>();
     for (int i = 0; i <= PROCESSORS; i++) {
       pods.add(i);
@@ -42,7 +42,7 @@ class ParallelStartTest {
   }
 
   @Test
-  void whatOneFailsWithIsThrown() {
+  void propagatesStartFailure() {
     LocalException thrown = assertThrows(
         LocalException.class,
         () -> ParallelStart.start(List.of("a", "b", "c"), pod -> {
@@ -55,7 +55,7 @@ class ParallelStartTest {
   }
 
   @Test
-  void nothingIsStartedOfNothing() throws Exception {
+  void acceptsEmptyPodList() throws Exception {
     assertEquals(Map.of(), ParallelStart.start(List.<String>of(), pod -> Optional.empty()));
   }
 }

@@ -28,17 +28,17 @@ class ProvisionerTest {
 
   /** Kafka's SCRAM client formats numbers in the default locale and fails with non-ASCII digits. */
   @BeforeAll
-  static void usesPlainDigits() {
+  static void useRootLocale() {
     Locale.setDefault(Locale.ROOT);
   }
 
   @AfterAll
-  static void usesTheDigitsAsBefore() {
+  static void restoreLocale() {
     Locale.setDefault(LOCALE);
   }
 
   @Test
-  void oneBrokerInPlaceOfAllGetsWhatIsDeclared() throws Exception {
+  void appliesDeclaredStateToSingleNode() throws Exception {
     ManifestModel bundle = LocalBundles.golden("secured");
     Path users;
     try (LocalCluster cluster = LocalCluster.prepare(
@@ -47,7 +47,7 @@ class ProvisionerTest {
         LocalBundles.jars("4.3.1"),
         new LocalSettings(directory, Addressing.OWN_PORTS, Optional.empty(), true))) {
       assertTrue(cluster.leftOut().stream().noneMatch(each -> each.contains("Job")));
-      LocalBundles.serve(cluster);
+      LocalBundles.startAndAwaitReady(cluster);
       Provisioner provisioner = Provisioner.start(bundle, cluster).orElseThrow();
       long end = System.nanoTime() + TimeUnit.SECONDS.toNanos(120);
       while (!provisioner.isDone() && System.nanoTime() < end) {
@@ -62,12 +62,12 @@ class ProvisionerTest {
               "allow User:shop write topic orders.placed")),
           changes::toString);
       users = cluster.users().orElseThrow();
-      assertPermissionsCount(users);
+      assertAclsEnforced(users);
     }
     assertFalse(Files.exists(users));
   }
 
-  private static void assertPermissionsCount(Path users) throws Exception {
+  private static void assertAclsEnforced(Path users) throws Exception {
     UserClient shop = UserClient.of(users.resolve("shop.properties"));
     UserClient billing = UserClient.of(users.resolve("billing.properties"));
     assertEquals(UserClient.DONE, shop.write("orders.placed", "one"));
@@ -80,7 +80,7 @@ class ProvisionerTest {
   }
 
   @Test
-  void noMoreReplicasAreAskedForThanThereAreBrokers() {
+  void capsReplicasAtBrokerCount() {
     assertEquals(
         "default min.insync.replicas=1\n"
             + "topic orders partitions=6 replicas=1 min.insync.replicas=1 retention.ms=5\n",
@@ -91,7 +91,7 @@ class ProvisionerTest {
   }
 
   @Test
-  void bundlesWithoutTopicsNeedNoProgram() throws Exception {
+  void skipsProvisionerWhenNothingIsDeclared() throws Exception {
     assertEquals(Optional.empty(), Provisioner.start(LocalBundles.golden("smallest"), null));
   }
 }

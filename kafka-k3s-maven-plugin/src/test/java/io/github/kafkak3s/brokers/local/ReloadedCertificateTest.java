@@ -35,14 +35,14 @@ class ReloadedCertificateTest {
   @ParameterizedTest
   @MethodSource("releases")
   @Timeout(900)
-  void aBrokerNoticesEachChangeOfItsFiles(String release) throws Exception {
-    ManifestModel bundle = LocalBundles.observed(LabBundles.bundle("metrics", release));
+  void brokerReloadsKeyAfterEachChange(String release) throws Exception {
+    ManifestModel bundle = LocalBundles.loadModel(LabBundles.bundle("metrics", release));
     try (LocalCluster cluster = LocalCluster.prepare(
         bundle,
         bundle.clusters().get(0),
         LocalBundles.jars(release),
         new LocalSettings(directory, Addressing.OWN_PORTS, Optional.empty(), true))) {
-      LocalBundles.serve(cluster);
+      LocalBundles.startAndAwaitReady(cluster);
       Path state = find("secrets.state");
       assertTrue(Files.readString(state).contains("New connections use the certificate in "));
       Path key = find("tls.key");

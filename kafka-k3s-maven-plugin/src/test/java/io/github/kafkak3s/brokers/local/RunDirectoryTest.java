@@ -42,7 +42,7 @@ class RunDirectoryTest {
   }
 
   @Test
-  void directoryOfSomebodyElseIsNotTouched() throws Exception {
+  void rejectsNonEmptyDirectoryWithoutMarker() throws Exception {
     Path file = Files.writeString(root.resolve("precious.txt"), "precious");
     String message = refusal(root);
     assertTrue(message.contains(root.toString()), message);
@@ -51,7 +51,7 @@ class RunDirectoryTest {
   }
 
   @Test
-  void fileInPlaceOfADirectoryIsSaidToBeOne() throws Exception {
+  void rejectsRegularFileAsDirectory() throws Exception {
     Path file = Files.writeString(root.resolve("precious.txt"), "precious");
     assertEquals(
         "The directory " + file
@@ -61,7 +61,7 @@ class RunDirectoryTest {
   }
 
   @Test
-  void fileThatOnlyHasTheNameOfAMarkIsNone() throws Exception {
+  void rejectsMarkerWithWrongHeader() throws Exception {
     Path directory = leftover("something else", GONE);
     String message = refusal(directory);
     assertTrue(message.contains("was not written by this plugin"), message);
@@ -71,7 +71,7 @@ class RunDirectoryTest {
   }
 
   @Test
-  void whatARunThatIsGoneHasLeftIsRemoved() throws Exception {
+  void deletesLeftoversOfDeadRun() throws Exception {
     Path outside = Files.writeString(root.resolve("outside"), "stays");
     Path directory = leftover(HEADER, GONE);
     Files.createSymbolicLink(directory.resolve("link"), root);
@@ -83,7 +83,7 @@ class RunDirectoryTest {
   }
 
   @Test
-  void whatSeveralClustersHaveLeftGoesForOne() throws Exception {
+  void deletesLeftoversOfMultiClusterRun() throws Exception {
     try (RunDirectory all = RunDirectory.claim(root.resolve("rehearsal"));
         RunDirectory one = RunDirectory.claim(all.path().resolve("kafka-one"))) {
       Files.writeString(one.path().resolve("rehearsal.html"), "old");
@@ -94,7 +94,7 @@ class RunDirectoryTest {
   }
 
   @Test
-  void clusterThatRunsBelowTheDirectoryKeepsItsFiles() throws Exception {
+  void keepsSubdirectoryOfRunningCluster() throws Exception {
     Path directory = root.resolve("rehearsal");
     RunDirectory.claim(directory).close();
     try (RunDirectory one = RunDirectory.claim(directory.resolve("kafka-one"))) {
@@ -122,7 +122,7 @@ class RunDirectoryTest {
   @EnabledOnOs(
       value = {OS.LINUX, OS.MAC},
       disabledReason = "removes files that are open")
-  void whoeverRunsInADirectoryNoticesThatItIsRemovedAndAnothers() throws Exception {
+  void losesOwnershipWhenDirectoryIsDeleted() throws Exception {
     Path directory = root.resolve("target/local");
     try (RunDirectory run = RunDirectory.claim(directory)) {
       assertTrue(run.isOwned());
@@ -136,7 +136,7 @@ class RunDirectoryTest {
   }
 
   @Test
-  void runThatAnInterruptedThreadEndsIsOver() throws Exception {
+  void releasesDirectoryWhenClosedByInterruptedThread() throws Exception {
     Path directory = root.resolve("local");
     RunDirectory run = RunDirectory.claim(directory);
     Thread.currentThread().interrupt();
@@ -146,7 +146,7 @@ class RunDirectoryTest {
   }
 
   @Test
-  void ofRunsThatBeginTogetherOneGetsTheDirectory() throws Exception {
+  void onlyOneConcurrentClaimSucceeds() throws Exception {
     for (int i = 0; i < 200; i++) {
       Path directory = root.resolve("run" + i);
       CyclicBarrier together = new CyclicBarrier(2);
@@ -173,7 +173,7 @@ class RunDirectoryTest {
   @EnabledOnOs(
       value = {OS.LINUX, OS.MAC},
       disabledReason = "runs sleep")
-  void directoryOfALivingOwnerIsRefusedEvenWithoutItsLock() throws Exception {
+  void rejectsDirectoryOfLiveOwnerWithoutLock() throws Exception {
     Process owner = new ProcessBuilder("sleep", "600").start();
     try {
       Instant start = owner.info().startInstant().orElseThrow();

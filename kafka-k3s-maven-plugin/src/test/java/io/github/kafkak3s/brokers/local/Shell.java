@@ -29,7 +29,7 @@ record Shell(List<String> command, String path) {
   static Optional<Shell> busybox() throws IOException {
     Optional<Path> busybox = program("busybox");
     if (busybox.isPresent()) {
-      Path applets = Files.createDirectories(CaseFiles.own("busybox"));
+      Path applets = Files.createDirectories(CaseFiles.forkDirectory("busybox"));
       for (String applet :
           List.of("sh", "cp", "grep", "tee", "cat", "env", "sed", "tr", "tail", "ls", "timeout")) {
         Path link = applets.resolve(applet);

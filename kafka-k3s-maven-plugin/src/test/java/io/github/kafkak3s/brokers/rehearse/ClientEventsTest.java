@@ -17,15 +17,15 @@ class ClientEventsTest {
       new TimelineRecorder(List.of("k-0", "k-1"), id -> id < 2 ? "k-" + id : "node " + id);
   private final ClientEvents events = new ClientEvents(ledger, recorder);
 
-  private void hear(String... lines) {
+  private void feed(String... lines) {
     for (String line : lines) {
-      events.hear(line.split("\t", -1));
+      events.handle(line.split("\t", -1));
     }
   }
 
   @Test
-  void leadersAndReplicasAreKeptAsPods() {
-    hear(
+  void recordsLeadersAndReplicasAsPodNames() {
+    feed(
         "quorum\t4843\t-1",
         "quorum\t6885\t0",
         "partition\t7460\tdrill-0\t0\t0,1\t0,1",
@@ -40,23 +40,23 @@ class ClientEventsTest {
             new Partition(9_000, "drill-0", "k-1", List.of("k-1")),
             new Partition(9_001, "drill-1", "", List.of())),
         timeline.partitions());
-    assertFalse(recorder.replicas().get("drill-0").isWhole());
+    assertFalse(recorder.replicas().get("drill-0").isFullyReplicated());
     assertEquals(List.of("k-0", "node 7"), recorder.replicas().get("drill-1").all());
-    hear("partition\t9500\tdrill-0\t1\t0,1\t1,0");
-    assertTrue(recorder.replicas().get("drill-0").isWhole());
+    feed("partition\t9500\tdrill-0\t1\t0,1\t1,0");
+    assertTrue(recorder.replicas().get("drill-0").isFullyReplicated());
   }
 
   @Test
-  void whenAllVotersFollowedIsKept() {
-    assertFalse(recorder.isFollowedSince(0));
-    hear("followed\t5000", "followed\t4900");
-    assertTrue(recorder.isFollowedSince(5_000));
-    assertFalse(recorder.isFollowedSince(5_001));
+  void recordsLatestTimeAllVotersCaughtUp() {
+    assertFalse(recorder.haveVotersCaughtUpSince(0));
+    feed("followed\t5000", "followed\t4900");
+    assertTrue(recorder.haveVotersCaughtUpSince(5_000));
+    assertFalse(recorder.haveVotersCaughtUpSince(5_001));
   }
 
   @Test
   void recordsAreCounted() {
-    hear(
+    feed(
         "sent\tdrill-0\t0\t7683",
         "sent\tdrill-0\t1\t7690",
         "sent\tdrill-0\t2\t7700",
@@ -77,7 +77,7 @@ class ClientEventsTest {
   }
 
   @Test
-  void spansOfAPodHaveNoGaps() {
+  void podStateSpansAreContiguous() {
     recorder.state("k-0", "down", 100);
     recorder.state("k-0", "starting", 200);
     recorder.state("k-0", "starting", 300);

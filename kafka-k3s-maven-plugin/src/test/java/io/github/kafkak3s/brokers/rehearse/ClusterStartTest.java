@@ -22,7 +22,7 @@ class ClusterStartTest {
   private FakeCluster fake;
 
   @BeforeEach
-  void three() throws Exception {
+  void createThreeNodeCluster() throws Exception {
     fake = new FakeCluster(LocalBundles.golden("smallest").clusters().get(0), 500_000);
     answer("0", List.of("0", "1", "2"), "0", "1", "2");
   }
@@ -47,13 +47,13 @@ class ClusterStartTest {
     return new ClusterStart(fake.context).run();
   }
 
-  private void assertSays(String text, StepActions.Result result) {
+  private void assertFailsWith(String text, StepActions.Result result) {
     assertFalse(result.hasPassed());
     assertTrue(result.details().stream().anyMatch(line -> line.contains(text)), result::toString);
   }
 
   @Test
-  void podsOfAParallelSetStartAtOnce() throws Exception {
+  void startsAllPodsAtOnceWithParallelPolicy() throws Exception {
     StepActions.Result result = form();
     assertTrue(result.hasPassed(), result::toString);
     assertEquals(List.of(), result.details());
@@ -73,16 +73,16 @@ class ClusterStartTest {
   }
 
   @Test
-  void aBrokerMayRefuseConnectionsForAMomentAfterItIsRegistered() throws Exception {
+  void toleratesBriefConnectionRefusalAfterRegistration() throws Exception {
     refuseUntil(6_000);
     StepActions.Result result = form();
     assertTrue(result.hasPassed(), result::toString);
   }
 
   @Test
-  void aBrokerThatNobodyReachesIsNamedAfterAMoment() throws Exception {
+  void reportsUnreachableBroker() throws Exception {
     refuseUntil(Long.MAX_VALUE);
-    assertSays(
+    assertFailsWith(
         "broker 0 cannot be reached at its advertised address kafka-0:9092: Connection"
             + " refused",
         form());
@@ -90,7 +90,7 @@ class ClusterStartTest {
   }
 
   @Test
-  void whatEndsByItselfIsStartedAgainLaterAndLater() throws Exception {
+  void restartsCrashedPodWithBackoff() throws Exception {
     FakeCluster.FakePod pod = fake.pod("kafka-1");
     fake.in(1_000, () -> pod.crash(1));
     fake.in(12_000, () -> pod.crash(1));
@@ -102,20 +102,20 @@ class ClusterStartTest {
   }
 
   @Test
-  void itEndsAtOnceWhereEveryPodHasFallen() throws Exception {
+  void failsFastWhenAllPodsFail() throws Exception {
     fake.pods.forEach(pod -> {
       pod.refusal = Optional.of("the metadata disk is empty");
     });
     answer("-1", List.of());
     StepActions.Result result = form();
     assertTrue(fake.now() < 10_000);
-    assertSays(
+    assertFailsWith(
         "kafka-2 is not started, because its disk is not formatted: the metadata disk is empty",
         result);
   }
 
   @Test
-  void aPodThatFellAndItsWordsAreNamed() throws Exception {
+  void reportsExitCodeAndLogWhenPodCrashes() throws Exception {
     FakeCluster.FakePod pod = fake.pod("kafka-2");
     pod.boots = false;
     pod.errors = List.of("ERROR Exiting Kafka due to fatal exception");
@@ -126,54 +126,55 @@ class ClusterStartTest {
     });
     answer("0", List.of("0", "1", "2"), "0", "1");
     StepActions.Result result = form();
-    assertSays("kafka-2 exited by itself", result);
-    assertSays("with exit code 1; ERROR Exiting Kafka due to fatal exception", result);
-    assertSays("brokers that are registered and ready: 0, 1; missing: 2", result);
+    assertFailsWith("kafka-2 exited by itself", result);
+    assertFailsWith("with exit code 1; ERROR Exiting Kafka due to fatal exception", result);
+    assertFailsWith("brokers that are registered and ready: 0, 1; missing: 2", result);
   }
 
   @Test
-  void anotherQuorumThanTheControllersIsNoSuccess() throws Exception {
+  void failsWhenVotersDifferFromControllers() throws Exception {
     answer("1", List.of("1"), "0", "1", "2");
-    assertSays(
+    assertFailsWith(
         "the quorum that node 1 leads has the voters 1, and the controllers are 0, 1, 2", form());
   }
 
   @Test
-  void votersThatNeverFollowedAreNamed() throws Exception {
+  void reportsVotersThatNeverFetched() throws Exception {
     fake.answer(
         "quorum",
         each -> List.of(List.of("0"), List.of("0", "90"), List.of("1", "89"), List.of("2", "-1")));
-    assertSays("node 0 leads the quorum, but these voters have never fetched from it: 2", form());
+    assertFailsWith(
+        "node 0 leads the quorum, but these voters have never fetched from it: 2", form());
   }
 
   @Test
-  void anAddressThatNobodyFindsIsNamed() throws Exception {
+  void reportsUnresolvableAdvertisedAddress() throws Exception {
     fake.answer(
         "cluster",
         each -> List.of(
             List.of("0", "kafka-0.a", "9092", ""),
             List.of("1", "kafka-1.b", "9092", "its name is not known"),
             List.of("2", "kafka-2.a", "9092", "")));
-    assertSays(
+    assertFailsWith(
         "broker 1 cannot be reached at its advertised address kafka-1.b:9092: its name is"
             + " not known",
         form());
   }
 
   @Test
-  void wordsOfTheLogsAreUnderstood() throws Exception {
+  void explainsKnownLogMessages() throws Exception {
     fake.pod("kafka-1").log = Files.writeString(
         directory.resolve("log"), "WARN unexpected error code INCONSISTENT_CLUSTER_ID in FETCH");
     fake.answer(
         "quorum",
         each -> List.of(List.of("0"), List.of("0", "90"), List.of("1", "-1"), List.of("2", "80")));
-    assertSays("kafka-1 runs; its disk is formatted for a different cluster id", form());
+    assertFailsWith("kafka-1 runs; its disk is formatted for a different cluster id", form());
   }
 
   @Test
-  void theTimeOfTheRehearsalBindsIt() throws Exception {
+  void stopsAtRehearsalTimeout() throws Exception {
     fake = new FakeCluster(LocalBundles.golden("smallest").clusters().get(0), 20_000);
-    assertThrows(TimeIsOver.class, this::form);
+    assertThrows(RehearsalTimeoutException.class, this::form);
     assertTrue(fake.now() < 21_000);
   }
 }

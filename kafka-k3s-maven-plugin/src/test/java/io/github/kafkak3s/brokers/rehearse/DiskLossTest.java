@@ -18,7 +18,7 @@ class DiskLossTest {
   private boolean isErased;
 
   @BeforeEach
-  void three() throws Exception {
+  void createThreeNodeCluster() throws Exception {
     ManifestModel bundle = LocalBundles.golden("kafka-3.9");
     fake = new FakeCluster(bundle.clusters().get(0), 500_000);
     model =
@@ -38,7 +38,7 @@ class DiskLossTest {
   }
 
   @Test
-  void emptyVotersHaveAHeadStartAndWhatIsGoneIsCounted() throws Exception {
+  void startsEmptyVotersFirstAndCountsLostRecords() throws Exception {
     fake.in(6_000, () -> isErased = true);
     StepActions.Result result = new DiskLoss(fake.context, model, new Guarantees(List.of())).run();
     assertFalse(result.hasPassed());
@@ -46,7 +46,7 @@ class DiskLossTest {
         "kafka-0 and kafka-1 come back first, with empty disks: 10 of 10 acknowledged records"
             + " are lost",
         result.summary());
-    Prediction claim = fake.context.claims().get(0);
+    Prediction claim = fake.context.predictions().get(0);
     // The model predicts that the empty disks get formatted.
     assertEquals(Optional.of(false), claim.model());
     assertEquals(Optional.of(false), claim.observed());
@@ -55,7 +55,7 @@ class DiskLossTest {
   }
 
   @Test
-  void podsThatRefuseGetTheirDisksBack() throws Exception {
+  void reattachesDisksWhenFormatIsRefused() throws Exception {
     fake.pod("kafka-0").refusal = Optional.of("the cluster has already formed");
     fake.in(1_000, () -> fake.pod("kafka-0").refusal = Optional.empty());
     StepActions.Result result = new DiskLoss(fake.context, model, new Guarantees(List.of())).run();

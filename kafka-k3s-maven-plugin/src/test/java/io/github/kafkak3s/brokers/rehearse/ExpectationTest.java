@@ -46,7 +46,7 @@ class ExpectationTest {
   }
 
   @Test
-  void combinedNodesSurviveOne() throws Exception {
+  void combinedNodesSurviveOneFailure() throws Exception {
     assertExpects(
         "smallest",
         List.of("kafka-1"),
@@ -64,7 +64,7 @@ class ExpectationTest {
   }
 
   @Test
-  void withoutAQuorumTheLeadersThatAreThereAreReadFrom() throws Exception {
+  void readsContinueFromLiveLeadersWithoutQuorum() throws Exception {
     assertExpects(
         "smallest",
         List.of("kafka-0", "kafka-1"),
@@ -75,7 +75,7 @@ class ExpectationTest {
   }
 
   @Test
-  void whoWritesGoesOnWithoutAQuorumUntilABrokerFails() throws Exception {
+  void writesStopWithoutQuorumOnlyWhenBrokerFails() throws Exception {
     List<String> controllers = List.of("orders-controllers-0", "orders-controllers-1");
     Map<String, Replicas> placed =
         placed("orders-brokers-0", "orders-brokers-1", "orders-brokers-2");
@@ -91,7 +91,7 @@ class ExpectationTest {
   }
 
   @Test
-  void aBrokerThatIsOutOfSyncAlreadyIsNotWaitedFor() throws Exception {
+  void ignoresFailureOfOutOfSyncBroker() throws Exception {
     Map<String, Replicas> without = Map.of(
         "drill-0",
         new Replicas(
@@ -108,15 +108,18 @@ class ExpectationTest {
   }
 
   @Test
-  void brokersOfSeveralWorkloadsMayGoTogetherInARoll() throws Exception {
-    assertEquals(Optional.of(false), expectation("zones-and-disks").holdsInRoll(Promise.WRITES, 9));
-    assertTrue(expectation("zones-and-disks").isBrokenByRollsTogether(Promise.WRITES));
-    assertFalse(expectation("smallest").isBrokenByRollsTogether(Promise.WRITES));
-    assertEquals(Optional.of(true), expectation("smallest").holdsInRoll(Promise.WRITES, 3));
+  void concurrentWorkloadUpdatesCanBreakWrites() throws Exception {
+    assertEquals(
+        Optional.of(false),
+        expectation("zones-and-disks").holdsDuringRollingUpdate(Promise.WRITES, 9));
+    assertTrue(expectation("zones-and-disks").isBrokenByConcurrentUpdates(Promise.WRITES));
+    assertFalse(expectation("smallest").isBrokenByConcurrentUpdates(Promise.WRITES));
+    assertEquals(
+        Optional.of(true), expectation("smallest").holdsDuringRollingUpdate(Promise.WRITES, 3));
   }
 
   @Test
-  void theReplicasThatThereAreDecideBeyondTheProof() throws Exception {
+  void usesActualPlacementForLargerFailures() throws Exception {
     Map<String, Replicas> elsewhere = Map.of(
         "drill-0",
         new Replicas(
@@ -140,16 +143,16 @@ class ExpectationTest {
   }
 
   @Test
-  void aModelThatCannotSaySaysNothing() throws Exception {
+  void predictsNothingWithoutProof() throws Exception {
     ManifestModel bundle = LocalBundles.golden("smallest");
     Expectation none = new Expectation(Optional.empty(), bundle.clusters().get(0));
     assertEquals(
         Optional.empty(), none.holds(Promise.WRITES, List.of("kafka-0"), TOPICS, Map.of()));
-    assertEquals(Optional.empty(), none.holdsInRoll(Promise.WRITES, 3));
+    assertEquals(Optional.empty(), none.holdsDuringRollingUpdate(Promise.WRITES, 3));
   }
 
   @Test
-  void guaranteesCoverAsManyPodsAsFailuresAndThoseThatGoWithThem() throws Exception {
+  void guaranteeCoversOnlyItsPromiseAndFailureCount() throws Exception {
     Guarantee guarantee = new Guarantee(
         Promise.WRITES,
         Domain.NODE,

@@ -32,7 +32,7 @@ class FailureSetsTest {
   }
 
   @BeforeEach
-  void three() throws Exception {
+  void createThreeNodeCluster() throws Exception {
     start("smallest");
     fake.recorder.partition("drill-0", 2, "2,0,1", "2,0,1", 0);
   }
@@ -47,13 +47,13 @@ class FailureSetsTest {
   }
 
   @Test
-  void asManyAsAreSurvivedAndOneMore() {
+  void choosesToleratedSetAndOneMorePod() {
     assertEquals(List.of(List.of("kafka-0"), List.of("kafka-0", "kafka-1")), sets(false));
     assertEquals(List.of(List.of("kafka-0", "kafka-1")), sets(true));
   }
 
   @Test
-  void aQuorumOfItsOwnIsJoinedByABrokerWhereWritesAreToStop() throws Exception {
+  void addsBrokerToDedicatedControllersToStopWrites() throws Exception {
     start("dedicated");
     fake.recorder.partition("drill-0", 101, "101,100,102", "101,100,102", 0);
     List<List<String>> sets = sets(true);
@@ -64,10 +64,10 @@ class FailureSetsTest {
   }
 
   @Test
-  void eachBrokerIsKilledTheLeaderFirstAndTheOneThatStaysAwayLast() throws Exception {
-    fake.recorder.leads(2, 0);
-    fake.every(100, () -> fake.work("drill-0"));
-    fake.work("drill-0");
+  void killsLeaderFirstAndLeavesLastPodDown() throws Exception {
+    fake.recorder.recordQuorumLeader(2, 0);
+    fake.every(100, () -> fake.simulateTraffic("drill-0"));
+    fake.simulateTraffic("drill-0");
     List<String> next = sets(true).get(0);
     StepActions.Result result =
         failures(Step.KILL, FailureSets.singles(fake.context, next), next).run();
@@ -81,16 +81,16 @@ class FailureSetsTest {
     assertEquals(
         List.of("kafka-1"),
         fake.context.supervisor().stopped().stream().map(PodHandle::name).toList());
-    assertEquals(9, fake.context.claims().size());
-    assertTrue(fake.context.claims().stream()
+    assertEquals(9, fake.context.predictions().size());
+    assertTrue(fake.context.predictions().stream()
         .allMatch(claim -> claim.observed().equals(Optional.of(true))));
   }
 
   @Test
-  void oneMoreIsKilledBesideTheOneThatIsAwayAndAllComeBack() throws Exception {
+  void killsSecondPodWhileFirstIsDownThenRestartsBoth() throws Exception {
     fake.context.supervisor().kill(List.of(fake.pod("kafka-1")));
     fake.events.clear();
-    fake.work("drill-0");
+    fake.simulateTraffic("drill-0");
     fake.recorder.partition("drill-0", 0, "2,0,1", "2,0", 0);
     fake.in(30_000, () -> fake.recorder.partition("drill-0", 0, "2,0,1", "2,0,1", 30_000));
     fake.answer("control", each -> null);
@@ -99,7 +99,7 @@ class FailureSetsTest {
     assertTrue(result.hasPassed(), result::toString);
     assertEquals("kafka-0 is killed", fake.events.get(0).substring(0, 17));
     assertEquals(3, fake.events.size());
-    for (Prediction claim : fake.context.claims()) {
+    for (Prediction claim : fake.context.predictions()) {
       assertEquals("kafka-0 is killed while kafka-1 is down", claim.event());
       assertEquals(List.of("kafka-0", "kafka-1"), claim.away());
       assertEquals(Optional.of(false), claim.model());
@@ -109,12 +109,12 @@ class FailureSetsTest {
   }
 
   @Test
-  void aBrokerFailsAfterTheQuorumAndNotBefore() throws Exception {
+  void killsControllersBeforeBroker() throws Exception {
     start("dedicated");
     fake.recorder.partition("drill-0", 101, "101,100,102", "101,100,102", 0);
     fake.every(100, () -> {
       if (fake.context.supervisor().areReady(List.of(fake.pod("orders-brokers-0")))) {
-        fake.work("drill-0");
+        fake.simulateTraffic("drill-0");
       }
     });
     fake.answer("control", each -> null);
@@ -129,8 +129,8 @@ class FailureSetsTest {
   }
 
   @Test
-  void aDisagreementIsSaidToBeABugOfThisPlugin() throws Exception {
-    fake.work("drill-0");
+  void reportsDisagreementAsPluginBug() throws Exception {
+    fake.simulateTraffic("drill-0");
     fake.context.tick();
     List<String> details =
         failures(Step.KILL, List.of(List.of("kafka-0")), List.of()).run().details();

@@ -36,7 +36,7 @@ final class FakeCluster {
   private final Map<String, Function<List<String>, List<List<String>>>> answers = new HashMap<>();
   private long now;
 
-  /** Whether {@link #work} reports that all voters have caught up. */
+  /** Whether {@link #simulateTraffic} reports that all voters have caught up. */
   boolean follows = true;
 
   FakeCluster(KafkaCluster cluster, long limit) {
@@ -111,7 +111,7 @@ final class FakeCluster {
           answer.complete(rows);
         }
       } catch (IllegalStateException e) {
-        answer.completeExceptionally(new RehearsalClients.Refused(e.getMessage()));
+        answer.completeExceptionally(new RehearsalClients.RequestFailedException(e.getMessage()));
       }
     });
     return answer;
@@ -122,9 +122,9 @@ final class FakeCluster {
   }
 
   /** Simulates a successful write and read on each given partition at the current time. */
-  void work(String... partitions) {
+  void simulateTraffic(String... partitions) {
     if (follows) {
-      recorder.followed(now);
+      recorder.recordVotersCaughtUp(now);
     }
     for (String partition : partitions) {
       int number = (int) now;
@@ -148,7 +148,7 @@ final class FakeCluster {
     Path log = Path.of("/nowhere");
     boolean boots = true;
     long boot = BOOT;
-    boolean isStubborn;
+    boolean keepsRefusingFormat;
     private int start;
 
     private FakePod(KafkaNode node) {
@@ -215,7 +215,7 @@ final class FakeCluster {
     @Override
     public void allowFormat() {
       events.add(name() + " may format at " + now);
-      refusal = isStubborn ? refusal : Optional.empty();
+      refusal = keepsRefusingFormat ? refusal : Optional.empty();
     }
 
     @Override

@@ -71,13 +71,14 @@ public final class LiveTraffic implements AutoCloseable {
    */
   public void awaitSettled(long most) throws InterruptedException {
     long now = clock.now();
-    while (clock.now() < now + most && !(isInSync() && recorder.isFollowedSince(now))) {
+    while (clock.now() < now + most && !(isInSync() && recorder.haveVotersCaughtUpSince(now))) {
       clock.sleep(50);
     }
   }
 
   private boolean isInSync() {
-    return recorder.replicas().values().stream().allMatch(TimelineRecorder.Replicas::isWhole);
+    return recorder.replicas().values().stream()
+        .allMatch(TimelineRecorder.Replicas::isFullyReplicated);
   }
 
   /** Returns the longest acknowledgement gap on any partition since the previous call, in ms. */

@@ -42,10 +42,10 @@ class LostDisksTest {
         .toList());
   }
 
-  private List<String> killAndGiveBack(LostDisks disks, String... pods) throws Exception {
+  private List<String> killAndRestart(LostDisks disks, String... pods) throws Exception {
     List<PodHandle> away = Arrays.stream(pods).map(fake.context::pod).toList();
     fake.context.supervisor().kill(away);
-    List<String> said = disks.giveBack(Step.KILL, away);
+    List<String> said = disks.restartPods(Step.KILL, away);
     fake.context.await(10_000, () -> fake.context.supervisor().areReady(away));
     return said;
   }
@@ -58,19 +58,19 @@ class LostDisksTest {
   }
 
   @Test
-  void ofCombinedNodesOneIsEmptiedAndOnlyOnce() throws Exception {
+  void emptiesOneCombinedNodeOnlyOnce() throws Exception {
     LostDisks disks = start("smallest", 1);
     fake.recorder.partition("drill-0", 2, "2,0,1", "2,0,1", 0);
     assertEquals(List.of(List.of("kafka-2")), disks.sets());
     assertEquals(
         List.of("the guarantee durability: 1 node failure: no disk was lost in the steps that ran"),
-        disks.untried());
-    killAndGiveBack(disks, "kafka-1");
-    killAndGiveBack(disks, "kafka-2");
-    killAndGiveBack(disks, "kafka-0", "kafka-2");
+        disks.untested());
+    killAndRestart(disks, "kafka-1");
+    killAndRestart(disks, "kafka-2");
+    killAndRestart(disks, "kafka-0", "kafka-2");
     assertEquals(List.of("kafka-2"), emptied());
-    assertEquals(List.of(), disks.untried());
-    List<Prediction> claims = disks.claims(true, "9 of 9", false);
+    assertEquals(List.of(), disks.untested());
+    List<Prediction> claims = disks.predictions(true, "9 of 9", false);
     assertEquals("kafka-2 loses its disk", claims.get(0).event());
     assertEquals(Optional.of("durability: 1 node failure"), claims.get(0).guarantee());
     assertEquals(Optional.of(true), claims.get(0).model());
@@ -81,73 +81,73 @@ class LostDisksTest {
     assertEquals(Optional.of(false), claims.get(1).model());
     assertEquals(Optional.empty(), claims.get(1).observed());
     assertEquals(2, claims.size());
-    assertTrue(disks.claims(false, "8 of 9", true).get(0).isBroken());
-    assertEquals(1, disks.claims(false, "8 of 9", true).size());
+    assertTrue(disks.predictions(false, "8 of 9", true).get(0).isBroken());
+    assertEquals(1, disks.predictions(false, "8 of 9", true).size());
   }
 
   @Test
-  void allCopiesButOneAreEmptiedAndOfAGuardedQuorumOneVoter() throws Exception {
+  void emptiesAllButOneReplicaAndOneVoter() throws Exception {
     LostDisks disks = start("dedicated");
     fake.recorder.partition("drill-0", 101, "101,100,102", "101,100,102", 0);
-    fake.recorder.leads(fake.pod("orders-controllers-1").id(), 0);
+    fake.recorder.recordQuorumLeader(fake.pod("orders-controllers-1").id(), 0);
     assertEquals(
         List.of(List.of("orders-brokers-1", "orders-brokers-0"), List.of("orders-controllers-1")),
         disks.sets());
-    killAndGiveBack(disks, "orders-brokers-1");
+    killAndRestart(disks, "orders-brokers-1");
     assertEquals(List.of(), emptied());
-    killAndGiveBack(disks, "orders-brokers-2", "orders-controllers-1");
-    killAndGiveBack(disks, "orders-controllers-0", "orders-controllers-2");
-    killAndGiveBack(disks, "orders-brokers-0", "orders-brokers-1", "orders-controllers-1");
-    killAndGiveBack(disks, "orders-brokers-0", "orders-brokers-1");
+    killAndRestart(disks, "orders-brokers-2", "orders-controllers-1");
+    killAndRestart(disks, "orders-controllers-0", "orders-controllers-2");
+    killAndRestart(disks, "orders-brokers-0", "orders-brokers-1", "orders-controllers-1");
+    killAndRestart(disks, "orders-brokers-0", "orders-brokers-1");
     assertEquals(
         List.of("orders-controllers-1", "orders-brokers-1", "orders-brokers-0"), emptied());
   }
 
   @Test
-  void whereNothingIsReadAfterwardsNoDiskIsLost() throws Exception {
+  void keepsDisksWithoutVerifyStep() throws Exception {
     start("smallest", 1);
     fake.recorder.partition("drill-0", 2, "2,0,1", "2,0,1", 0);
     LostDisks disks = new LostDisks(fake.context, model, guarantees(1), false);
-    killAndGiveBack(disks, "kafka-2");
+    killAndRestart(disks, "kafka-2");
     assertEquals(List.of(), emptied());
     assertEquals(List.of(), disks.sets());
-    assertEquals(List.of(), disks.claims(true, "9 of 9", false));
+    assertEquals(List.of(), disks.predictions(true, "9 of 9", false));
   }
 
   @Test
-  void aPodThatRefusesAnEmptyDiskIsAllowedTo() throws Exception {
+  void allowsReformatWhenPodRefusesEmptyDisk() throws Exception {
     LostDisks disks = start("smallest");
     fake.recorder.partition("drill-0", 2, "2,0,1", "2,0,1", 0);
     fake.pod("kafka-2").refusal = Optional.of("the cluster has already formed");
-    assertEquals(List.of(), killAndGiveBack(disks, "kafka-2"));
+    assertEquals(List.of(), killAndRestart(disks, "kafka-2"));
     assertTrue(fake.context.supervisor().areReady(fake.context.pods()));
     assertEquals("reformat", fake.context.replacements().get(0).what());
     assertEquals(
         "9 of 9; kafka-2 formatted its disk once reformat in kafka.yaml allowed it",
-        disks.claims(true, "9 of 9", true).get(0).figure());
+        disks.predictions(true, "9 of 9", true).get(0).figure());
   }
 
   @Test
-  void aPodThatGoesOnRefusingIsNamed() throws Exception {
+  void reportsPodThatStillRefusesToFormat() throws Exception {
     LostDisks disks = start("smallest");
     fake.recorder.partition("drill-0", 2, "2,0,1", "2,0,1", 0);
     fake.pod("kafka-2").refusal = Optional.of("no space left");
-    fake.pod("kafka-2").isStubborn = true;
+    fake.pod("kafka-2").keepsRefusingFormat = true;
     fake.context.supervisor().kill(List.of(fake.pod("kafka-2")));
     assertEquals(
         List.of("kafka-2 does not start: no space left"),
-        disks.giveBack(Step.KILL, List.of(fake.pod("kafka-2"))));
+        disks.restartPods(Step.KILL, List.of(fake.pod("kafka-2"))));
   }
 
   @Test
   void aMajorityOfVotersIsNeverEmptied() throws Exception {
     LostDisks disks = start("smallest", 2);
     fake.recorder.partition("drill-0", 2, "2,0,1", "2,0,1", 0);
-    killAndGiveBack(disks, "kafka-2");
+    killAndRestart(disks, "kafka-2");
     assertEquals(
         List.of(
             "the guarantee durability: 2 node failures: with so many disks lost, the controllers"
                 + " could not form their quorum again"),
-        disks.untried());
+        disks.untested());
   }
 }

@@ -29,7 +29,7 @@ class PodSupervisorTest {
   }
 
   @Test
-  void aPodThatWasReadyIsRestartedAtOnceHoweverOftenItIsKilled() throws Exception {
+  void restartsPreviouslyReadyPodImmediately() throws Exception {
     for (long at : List.of(5_000, 10_000, 15_000)) {
       fake.in(at, () -> pod.crash(137));
     }
@@ -45,7 +45,7 @@ class PodSupervisorTest {
   }
 
   @Test
-  void aPodThatDoesNotGetReadyIsRestartedLaterAndLater() throws Exception {
+  void restartsNeverReadyPodWithBackoff() throws Exception {
     pod.refusal = Optional.of("the disk is empty");
     pod.crash(1);
     pass(700_000);
@@ -60,7 +60,7 @@ class PodSupervisorTest {
   }
 
   @Test
-  void aPodThatWasStoppedStaysDown() throws Exception {
+  void doesNotRestartStoppedPod() throws Exception {
     pass(5_000);
     fake.context.supervisor().terminate(pod);
     pass(60_000);

@@ -11,7 +11,7 @@ class RecordLedgerTest {
   private final RecordLedger ledger = new RecordLedger();
 
   @Test
-  void aGapBeginsWithTheFirstThatWaitsAndEndsWithAnyAnswer() {
+  void gapRunsFromFirstPendingRecordToNextAck() {
     ledger.sent("a-0", 0, 100);
     ledger.acknowledged("a-0", 0, 100, 110);
     ledger.sent("a-0", 1, 1_000);
@@ -26,7 +26,7 @@ class RecordLedgerTest {
   }
 
   @Test
-  void whatStillWaitsIsAGapToo() {
+  void countsPendingRecordAsGap() {
     ledger.sent("a-0", 0, 100);
     ledger.sent("a-1", 0, 50);
     ledger.failed("a-1", 0, 120, "TimeoutException");
@@ -35,7 +35,7 @@ class RecordLedgerTest {
   }
 
   @Test
-  void aPartitionHasWrittenSinceOnlyWhatWasSentSince() {
+  void ignoresWritesAndReadsStartedBeforeGivenTime() {
     ledger.sent("a-0", 0, 90);
     ledger.acknowledged("a-0", 0, 90, 200);
     assertEquals(List.of("a-0"), ledger.unwritten(100));
@@ -50,7 +50,7 @@ class RecordLedgerTest {
   }
 
   @Test
-  void lostIsWhatWasAcknowledgedAndIsNotThereInTheEnd() {
+  void countsAcknowledgedButMissingRecordsAsLost() {
     for (int number = 0; number < 6; number++) {
       ledger.sent("a-0", number, number);
       ledger.sent("a-1", number, number);
@@ -71,7 +71,7 @@ class RecordLedgerTest {
   }
 
   @Test
-  void latenciesGoIntoBucketsByTheirEnd() {
+  void bucketsLatenciesByCompletionTime() {
     ledger.sent("a-0", 0, 0);
     ledger.sent("a-0", 1, 10);
     ledger.sent("a-0", 2, 20);

@@ -19,7 +19,7 @@ import org.junit.jupiter.api.Test;
 class RehearsalStepsTest {
   private FakeCluster fake;
 
-  private Rehearsal drill(long limit, Step... steps) throws Exception {
+  private Rehearsal rehearse(long limit, Step... steps) throws Exception {
     ManifestModel bundle = LocalBundles.golden("smallest");
     RehearsalSettings settings =
         new RehearsalSettings(EnumSet.of(steps[0], steps), Duration.ofMillis(limit));
@@ -51,7 +51,7 @@ class RehearsalStepsTest {
       for (int i = 0; i < 3; i++) {
         String partition = "drill-" + i;
         fake.recorder.partition(partition, i, "0,1,2", "0,1,2", fake.now());
-        fake.every(100, () -> fake.work(partition));
+        fake.every(100, () -> fake.simulateTraffic(partition));
       }
       return List.of();
     });
@@ -64,7 +64,7 @@ class RehearsalStepsTest {
   }
 
   @Test
-  void whatWasAcknowledgedAndIsNotThereBreaksIt() throws Exception {
+  void failsWhenAcknowledgedRecordsAreMissing() throws Exception {
     start(500_000);
     fake.answer(
         "verify",
@@ -72,7 +72,7 @@ class RehearsalStepsTest {
             List.of("drill-0", "0-2000000", ""),
             List.of("drill-1", "0-2000000", ""),
             List.of("drill-2", "", "no leader")));
-    Rehearsal rehearsal = drill(500_000, Step.TOPICS, Step.ROLL, Step.VERIFY);
+    Rehearsal rehearsal = rehearse(500_000, Step.TOPICS, Step.ROLL, Step.VERIFY);
     assertEquals(
         List.of(Step.FORM, Step.TOPICS, Step.ROLL, Step.VERIFY),
         rehearsal.steps().stream().map(StepResult::step).toList());
@@ -85,16 +85,16 @@ class RehearsalStepsTest {
     assertEquals("kafka/kafka", rehearsal.cluster());
     assertEquals("4.3.1", rehearsal.release());
     assertEquals(
-        new Rehearsal.Actor("kafka-1", 1, List.of("broker", "controller"), "StatefulSet/kafka"),
+        new Rehearsal.PodInfo("kafka-1", 1, List.of("broker", "controller"), "StatefulSet/kafka"),
         rehearsal.pods().get(1));
     assertEquals("the listener EXTERNAL", rehearsal.leftOut().get(0));
   }
 
   @Test
-  void withoutAClusterNothingElseIsTried() throws Exception {
+  void skipsRemainingStepsWhenClusterDoesNotForm() throws Exception {
     start(500_000);
     fake.answer("quorum", each -> List.of(List.of("-1")));
-    Rehearsal rehearsal = drill(500_000, Step.TOPICS, Step.KILL, Step.VERIFY);
+    Rehearsal rehearsal = rehearse(500_000, Step.TOPICS, Step.KILL, Step.VERIFY);
     assertEquals(
         List.of(Outcome.FAILED, Outcome.SKIPPED, Outcome.SKIPPED, Outcome.SKIPPED),
         outcomes(rehearsal));
@@ -104,9 +104,9 @@ class RehearsalStepsTest {
   }
 
   @Test
-  void whatIsNotDoneInTimeIsCutOffAndBreaksNothing() throws Exception {
+  void timeoutMakesVerdictUnfinished() throws Exception {
     start(9_000);
-    Rehearsal rehearsal = drill(9_000, Step.TOPICS, Step.ROLL, Step.VERIFY);
+    Rehearsal rehearsal = rehearse(9_000, Step.TOPICS, Step.ROLL, Step.VERIFY);
     assertEquals(
         List.of(Outcome.PASSED, Outcome.PASSED, Outcome.UNFINISHED, Outcome.SKIPPED),
         outcomes(rehearsal));
@@ -118,9 +118,9 @@ class RehearsalStepsTest {
   }
 
   @Test
-  void whatIsCutOffInTheMiddleOfTheClusterFormingNamesThePods() throws Exception {
+  void timeoutDuringStartupListsUnreadyPods() throws Exception {
     start(1_000);
-    Rehearsal rehearsal = drill(1_000, Step.TOPICS, Step.ROLL);
+    Rehearsal rehearsal = rehearse(1_000, Step.TOPICS, Step.ROLL);
     assertEquals(
         List.of(Outcome.UNFINISHED, Outcome.SKIPPED, Outcome.SKIPPED), outcomes(rehearsal));
     assertEquals(
@@ -129,9 +129,9 @@ class RehearsalStepsTest {
   }
 
   @Test
-  void whatWasBrokenBeforeTheTimeWasOverCountsMore() throws Exception {
+  void failureTakesPrecedenceOverTimeout() throws Exception {
     start(9_000);
-    Rehearsal cut = drill(9_000, Step.TOPICS, Step.ROLL, Step.VERIFY);
+    Rehearsal cut = rehearse(9_000, Step.TOPICS, Step.ROLL, Step.VERIFY);
     Prediction broken = new Prediction(
         Promise.WRITES,
         "kafka-0 is killed",
@@ -155,10 +155,10 @@ class RehearsalStepsTest {
   }
 
   @Test
-  void aPodThatDoesNotComeBackKeepsOthersFromBeingKilled() throws Exception {
+  void skipsFurtherKillsWhenPodDoesNotRecover() throws Exception {
     start(500_000);
     fake.in(5_000, () -> fake.pod("kafka-0").boots = false);
-    Rehearsal rehearsal = drill(500_000, Step.TOPICS, Step.KILL, Step.LIMITS);
+    Rehearsal rehearsal = rehearse(500_000, Step.TOPICS, Step.KILL, Step.LIMITS);
     assertEquals(
         List.of(Outcome.PASSED, Outcome.PASSED, Outcome.FAILED, Outcome.SKIPPED),
         outcomes(rehearsal));
@@ -167,10 +167,10 @@ class RehearsalStepsTest {
   }
 
   @Test
-  void aReaderThatHasEndedFailsItsStep() throws Exception {
+  void failsStepWhenConsumerCrashes() throws Exception {
     start(500_000);
     fake.in(4_000, () -> fake.recorder.problem("the drill-reader has ended: NotAuthorized"));
-    Rehearsal rehearsal = drill(500_000, Step.TOPICS, Step.ROLL);
+    Rehearsal rehearsal = rehearse(500_000, Step.TOPICS, Step.ROLL);
     assertTrue(rehearsal.steps().stream()
         .filter(step -> step.outcome() == Outcome.FAILED)
         .flatMap(step -> step.details().stream())

@@ -43,16 +43,16 @@ class RollingRestartTest {
   }
 
   private List<Prediction> claims(Promise promise) {
-    return fake.context.claims().stream()
+    return fake.context.predictions().stream()
         .filter(each -> each.promise() == promise)
         .toList();
   }
 
   @Test
-  void theHighestOrdinalGoesFirstAndTheNextWhenItIsBack() throws Exception {
+  void replacesPodsOneByOneFromHighestOrdinal() throws Exception {
     start("smallest");
-    fake.every(100, () -> fake.work("drill-0", "drill-1"));
-    fake.work("drill-0", "drill-1");
+    fake.every(100, () -> fake.simulateTraffic("drill-0", "drill-1"));
+    fake.simulateTraffic("drill-0", "drill-1");
     StepActions.Result result = roll();
     assertTrue(result.hasPassed(), result::toString);
     assertEquals(
@@ -76,10 +76,10 @@ class RollingRestartTest {
   }
 
   @Test
-  void theNextWaitsForAVoterThatDoesNotFollowYet() throws Exception {
+  void waitsForLaggingVoterBeforeNextPod() throws Exception {
     start("smallest");
-    fake.every(100, () -> fake.work("drill-0"));
-    fake.work("drill-0");
+    fake.every(100, () -> fake.simulateTraffic("drill-0"));
+    fake.simulateTraffic("drill-0");
     long late = 9_000;
     fake.every(100, () -> fake.follows = fake.now() >= at("kafka-2 is asked") + late);
     fake.events.add("kafka-2 is asked to end at " + fake.now());
@@ -90,10 +90,10 @@ class RollingRestartTest {
   }
 
   @Test
-  void workloadsRollAtTheSameTime() throws Exception {
+  void updatesWorkloadsInParallel() throws Exception {
     start("dedicated");
-    fake.every(100, () -> fake.work("drill-0"));
-    fake.work("drill-0");
+    fake.every(100, () -> fake.simulateTraffic("drill-0"));
+    fake.simulateTraffic("drill-0");
     assertTrue(roll().hasPassed());
     assertEquals(12, fake.events.size());
     String first = fake.events.get(0);
@@ -103,14 +103,14 @@ class RollingRestartTest {
   }
 
   @Test
-  void workloadsThatTogetherTakeTooMuchBreakNoPromise() throws Exception {
+  void passesWithHintWhenConcurrentUpdatesStopWrites() throws Exception {
     start("zones-and-disks");
     fake.every(110, () -> {
       if (fake.pods.stream().allMatch(pod -> pod.state() == State.READY)) {
-        fake.work("drill-0");
+        fake.simulateTraffic("drill-0");
       }
     });
-    fake.work("drill-0");
+    fake.simulateTraffic("drill-0");
     StepActions.Result result = roll();
     assertTrue(result.hasPassed(), result::toString);
     assertTrue(result.details().get(0).contains("apply changes to one workload after the other"));
@@ -122,15 +122,15 @@ class RollingRestartTest {
   }
 
   @Test
-  void writesThatStopWithAPodBreakWhatGoesWithoutSaying() throws Exception {
+  void failsImplicitGuaranteeWhenWritesStop() throws Exception {
     start("smallest");
     // The partition's only replica is on kafka-1.
     fake.every(100, () -> {
       if (fake.pod("kafka-1").state() == State.READY) {
-        fake.work("drill-0");
+        fake.simulateTraffic("drill-0");
       }
     });
-    fake.work("drill-0");
+    fake.simulateTraffic("drill-0");
     StepActions.Result result = roll();
     assertFalse(result.hasPassed());
     Prediction writes = claims(Promise.WRITES).get(0);
@@ -142,20 +142,20 @@ class RollingRestartTest {
   }
 
   @Test
-  void podsOfABusyMachineMayTakeMinutesToStart() throws Exception {
+  void toleratesSlowPodStartup() throws Exception {
     start("smallest");
-    fake.every(100, () -> fake.work("drill-0"));
-    fake.work("drill-0");
+    fake.every(100, () -> fake.simulateTraffic("drill-0"));
+    fake.simulateTraffic("drill-0");
     fake.pod("kafka-2").boot = 120_000;
     StepActions.Result result = roll();
     assertTrue(result.hasPassed(), result::toString);
   }
 
   @Test
-  void aPodThatDoesNotComeBackEndsTheRoll() throws Exception {
+  void abortsWhenPodDoesNotBecomeReady() throws Exception {
     start("smallest");
-    fake.every(100, () -> fake.work("drill-0"));
-    fake.work("drill-0");
+    fake.every(100, () -> fake.simulateTraffic("drill-0"));
+    fake.simulateTraffic("drill-0");
     fake.pod("kafka-2").boots = false;
     fake.pod("kafka-2").errors = List.of("ERROR no space left");
     StepActions.Result result = roll();
@@ -166,14 +166,14 @@ class RollingRestartTest {
   }
 
   @Test
-  void volumesOfThePodGoWithIt() throws Exception {
-    start(LocalBundles.foreign(
+  void emptiesEphemeralVolumesOnReplacement() throws Exception {
+    start(LocalBundles.handWritten(
         "script",
         directory,
         "          name: events-start-1\n  volumeClaimTemplates:",
         "          name: events-start-1\n      - {name: data, emptyDir: {}}\n  formerTemplates:"));
-    fake.every(100, () -> fake.work("drill-0"));
-    fake.work("drill-0");
+    fake.every(100, () -> fake.simulateTraffic("drill-0"));
+    fake.simulateTraffic("drill-0");
     assertTrue(roll().hasPassed());
     assertEquals(
         List.of("events-2", "events-1", "events-0"),
@@ -186,10 +186,10 @@ class RollingRestartTest {
   }
 
   @Test
-  void volumesThatAreClaimedStay() throws Exception {
-    start(LocalBundles.foreign("script"));
-    fake.every(100, () -> fake.work("drill-0"));
-    fake.work("drill-0");
+  void keepsPersistentVolumesOnReplacement() throws Exception {
+    start(LocalBundles.handWritten("script"));
+    fake.every(100, () -> fake.simulateTraffic("drill-0"));
+    fake.simulateTraffic("drill-0");
     assertTrue(roll().hasPassed());
     assertTrue(fake.events.stream().noneMatch(each -> each.contains("has empty disks")));
   }

@@ -40,7 +40,7 @@ class TopicSetupTest {
         for (int i = 0; i < partitions; i++) {
           String partition = topic.substring(0, topic.indexOf('=')) + "-" + i;
           fake.recorder.partition(partition, 0, "0", "0", fake.now());
-          fake.every(100, () -> fake.work(partition));
+          fake.every(100, () -> fake.simulateTraffic(partition));
         }
       }
       return List.of();
@@ -50,11 +50,13 @@ class TopicSetupTest {
   }
 
   private static List<Boolean> observed(FakeCluster fake) {
-    return fake.context.claims().stream().map(claim -> claim.observed().get()).toList();
+    return fake.context.predictions().stream()
+        .map(claim -> claim.observed().get())
+        .toList();
   }
 
   @Test
-  void oneTopicStandsForAllOfOneSetting() throws Exception {
+  void createsOneTopicWhenAllSettingsMatch() throws Exception {
     start("smallest", "3", "2");
     StepActions.Result result = new TopicSetup(fake.context).run();
     assertTrue(result.hasPassed(), result::toString);
@@ -68,7 +70,7 @@ class TopicSetupTest {
   }
 
   @Test
-  void anotherMinimumThanTheFilesAndTheModelHaveIsAFailureAndADisagreement() throws Exception {
+  void failsAndDisagreesOnUnexpectedMinIsr() throws Exception {
     start("smallest", "3", "1");
     StepActions.Result result = new TopicSetup(fake.context).run();
     assertFalse(result.hasPassed());
@@ -80,18 +82,18 @@ class TopicSetupTest {
                 "the brokers' files give a topic 3 replicas, min.insync.replicas 2, but it has"
                     + " 3 replicas, min.insync.replicas 1 (DYNAMIC_DEFAULT_BROKER_CONFIG)"),
         result::toString);
-    assertTrue(fake.context.claims().stream().allMatch(Prediction::isDisagreement));
-    assertTrue(fake.context.claims().stream().allMatch(Prediction::isBroken));
+    assertTrue(fake.context.predictions().stream().allMatch(Prediction::isDisagreement));
+    assertTrue(fake.context.predictions().stream().allMatch(Prediction::isBroken));
   }
 
   @Test
-  void eachOtherSettingGetsATopicThatStandsForIt() throws Exception {
+  void createsTopicForEachDistinctReplicationSetting() throws Exception {
     SortedMap<String, String> texts =
         CaseFiles.texts(CaseFiles.group("bundles").resolve("smallest/deploy"));
     texts.replaceAll((file, text) ->
         text.replace("offsets.topic.replication.factor=3", "offsets.topic.replication.factor=2"));
     CaseFiles.replace(directory, texts);
-    start(LocalBundles.observed(directory), "3", "2");
+    start(LocalBundles.loadModel(directory), "3", "2");
     fake.answer("create", arguments -> {
       created.add(arguments);
       boolean isDefault = arguments.get(2).equals("-1");
@@ -107,11 +109,11 @@ class TopicSetupTest {
     assertEquals(6, fake.ledger.partitions());
     assertEquals(
         "a topic is created like __consumer_offsets",
-        fake.context.claims().get(1).event());
+        fake.context.predictions().get(1).event());
   }
 
   @Test
-  void groupsThatHangAreSaid() throws Exception {
+  void reportsHangingConsumerGroups() throws Exception {
     start("smallest", "3", "2");
     fake.answer("group", each -> {
       throw new IllegalStateException("TimeoutException: Timeout expired");
@@ -124,10 +126,10 @@ class TopicSetupTest {
   }
 
   @Test
-  void partitionsThatAcknowledgeNothingAreNamed() throws Exception {
+  void reportsPartitionsWithoutAcknowledgements() throws Exception {
     start("smallest", "3", "2");
     fake.answer("traffic", each -> {
-      fake.every(100, () -> fake.work("drill-0", "drill-1"));
+      fake.every(100, () -> fake.simulateTraffic("drill-0", "drill-1"));
       fake.ledger.sent("drill-2", 0, fake.now());
       fake.ledger.found("drill-2", fake.now() + 50_000);
       return List.of();
@@ -140,7 +142,7 @@ class TopicSetupTest {
   }
 
   @Test
-  void whereNoTopicCanBeMadeNothingIsWritten() throws Exception {
+  void skipsTrafficWhenTopicCreationFails() throws Exception {
     start("smallest", "3", "2");
     fake.answer("create", each -> {
       throw new IllegalStateException(
@@ -150,6 +152,6 @@ class TopicSetupTest {
     assertFalse(result.hasPassed());
     assertEquals("no topic could be created", result.summary());
     assertEquals(0, fake.ledger.partitions());
-    assertEquals(Optional.of(false), fake.context.claims().get(0).observed());
+    assertEquals(Optional.of(false), fake.context.predictions().get(0).observed());
   }
 }

@@ -79,7 +79,7 @@ class ChromiumTest {
   }
 
   @Test
-  void placesTheTimelineWithoutAWordOnTheConsole() throws Exception {
+  void positionsTimelineSpansWithoutConsoleErrors() throws Exception {
     // The span covers 24.4 s to 34.1 s of 94.86 s; the style sheet computes its position.
     String page = RehearsalPage.write(Rehearsals.broken())
         .replace("default-src 'none'", "script-src 'unsafe-inline'")

@@ -96,7 +96,7 @@ class RehearsalPageTest {
   }
 
   @Test
-  void textsOfManifestsAndLogsStayTexts() throws Exception {
+  void escapesTextFromManifestsAndLogs() throws Exception {
     Document page = parsed(Rehearsals.nasty());
     Set<String> tags = tags(page);
     tags.removeAll(tags(parsed(Rehearsals.broken())));

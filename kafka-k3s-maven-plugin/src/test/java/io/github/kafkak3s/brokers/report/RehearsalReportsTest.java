@@ -70,7 +70,7 @@ class RehearsalReportsTest {
   }
 
   @Test
-  void looksLikeThis() throws IOException {
+  void matchesGoldenFiles() throws IOException {
     SortedMap<String, String> all = new TreeMap<>();
     for (String name : List.of("holds", "broken", "unformed", "unfinished")) {
       all.putAll(written(name, all().get(name)));
@@ -86,7 +86,7 @@ class RehearsalReportsTest {
   }
 
   @TestFactory
-  Stream<DynamicTest> isTheSameInEveryLocaleAndRun() {
+  Stream<DynamicTest> isDeterministicAcrossLocales() {
     Locale before = Locale.getDefault();
     return all().entrySet().stream()
         .map(each -> dynamicTest(each.getKey(), () -> {
@@ -101,7 +101,7 @@ class RehearsalReportsTest {
   }
 
   @TestFactory
-  Stream<DynamicTest> jsonIsWhatItsSchemaSays() throws IOException {
+  Stream<DynamicTest> jsonMatchesSchema() throws IOException {
     Schema schema = schema();
     return all().entrySet().stream()
         .filter(each -> !each.getKey().equals("nasty")) // it has negative times
@@ -112,7 +112,7 @@ class RehearsalReportsTest {
   }
 
   @Test
-  void schemaRefusesWhatIsWrong() throws IOException {
+  void schemaRejectsInvalidReports() throws IOException {
     String text = RehearsalJson.write(Rehearsals.holds());
     Map<String, String> faults = Map.of(
         "\"verdict\": \"holds\"", "\"verdict\": \"HOLDS\"",
@@ -145,7 +145,7 @@ class RehearsalReportsTest {
   }
 
   @Test
-  void noLineOfTheConsoleMovesTheCursorOrTurnsTheWriting() {
+  void consoleOutputHasNoControlOrBidiCharacters() {
     all()
         .values()
         .forEach(rehearsal -> RehearsalTable.lines(rehearsal, PAGE).forEach(line -> {
@@ -155,7 +155,7 @@ class RehearsalReportsTest {
   }
 
   @Test
-  void consoleSaysWhoseErrorADisagreementIsAndWhereToReportIt() {
+  void consoleReportsDisagreementAsPluginBugWithIssueUrl() {
     String text = console(Rehearsals.disagrees());
     assertTrue(
         text.startsWith(
@@ -168,7 +168,7 @@ class RehearsalReportsTest {
   }
 
   @Test
-  void onlyWhatMustNotBeIsAnError() {
+  void logsOnlyFailuresAsErrors() {
     assertFalse(console(Rehearsals.holds()).contains("[ERROR]"));
     List<String> errors = console(Rehearsals.broken())
         .lines()
@@ -181,7 +181,7 @@ class RehearsalReportsTest {
   }
 
   @Test
-  void writesNumbersAlike() {
+  void formatsCountsAndDurations() {
     assertEquals(
         List.of("0", "999", "-1,000", "1,234,567"),
         Stream.of(0, 999, -1000, 1_234_567).map(NumberFormat::count).toList());

@@ -8,7 +8,7 @@ import static io.github.kafkak3s.brokers.rehearse.StepResult.Outcome.UNFINISHED;
 import io.github.kafkak3s.brokers.local.LocalChange;
 import io.github.kafkak3s.brokers.rehearse.Prediction;
 import io.github.kafkak3s.brokers.rehearse.Rehearsal;
-import io.github.kafkak3s.brokers.rehearse.Rehearsal.Actor;
+import io.github.kafkak3s.brokers.rehearse.Rehearsal.PodInfo;
 import io.github.kafkak3s.brokers.rehearse.Rehearsal.Traffic;
 import io.github.kafkak3s.brokers.rehearse.Step;
 import io.github.kafkak3s.brokers.rehearse.StepResult;
@@ -206,8 +206,8 @@ public final class Rehearsals {
         "default/k",
         "3.9.2",
         List.of(
-            new Actor("k-0", 1, List.of("controller"), "StatefulSet/k"),
-            new Actor("k-1", 2, List.of("broker"), "StatefulSet/k")),
+            new PodInfo("k-0", 1, List.of("controller"), "StatefulSet/k"),
+            new PodInfo("k-1", 2, List.of("broker"), "StatefulSet/k")),
         List.of(
             new StepResult(
                 Step.FORM,
@@ -247,8 +247,8 @@ public final class Rehearsals {
         NASTY,
         NASTY,
         List.of(
-            new Actor(NASTY, -1, List.of(NASTY, wide), NASTY),
-            new Actor(wide, Integer.MAX_VALUE, List.of(), "")),
+            new PodInfo(NASTY, -1, List.of(NASTY, wide), NASTY),
+            new PodInfo(wide, Integer.MAX_VALUE, List.of(), "")),
         List.of(
             new StepResult(Step.FORM, 0, 900, FAILED, NASTY, List.of(NASTY, wide, "")),
             new StepResult(Step.KILL, 800, 700, SKIPPED, wide, List.of())),
@@ -300,7 +300,7 @@ public final class Rehearsals {
     long end = 600_000;
     List<String> names =
         IntStream.range(0, 12).mapToObj(i -> "kafka-orders-europe-" + i).toList();
-    List<Actor> pods = new ArrayList<>();
+    List<PodInfo> pods = new ArrayList<>();
     List<Span> spans = new ArrayList<>();
     List<Mark> marks = new ArrayList<>();
     List<Partition> partitions = new ArrayList<>();
@@ -309,7 +309,7 @@ public final class Rehearsals {
     List<String> events = new ArrayList<>(List.of("a roll"));
     for (int pod = 0; pod < names.size(); pod++) {
       String name = names.get(pod);
-      pods.add(new Actor(name, pod, List.of("broker", "controller"), "StatefulSet/kafka-orders"));
+      pods.add(new PodInfo(name, pod, List.of("broker", "controller"), "StatefulSet/kafka-orders"));
       events.add(name + " is killed");
       long from = 60_000 + pod * 40_000L;
       spans.add(new Span(name, 0, 6000, "starting"));
@@ -363,10 +363,10 @@ public final class Rehearsals {
         List.of());
   }
 
-  private static List<Actor> combined() {
-    List<Actor> pods = new ArrayList<>();
+  private static List<PodInfo> combined() {
+    List<PodInfo> pods = new ArrayList<>();
     for (int i = 0; i < THREE.size(); i++) {
-      pods.add(new Actor(THREE.get(i), i, List.of("broker", "controller"), "StatefulSet/kafka"));
+      pods.add(new PodInfo(THREE.get(i), i, List.of("broker", "controller"), "StatefulSet/kafka"));
     }
     return pods;
   }

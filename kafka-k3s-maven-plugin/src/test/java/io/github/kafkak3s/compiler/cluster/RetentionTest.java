@@ -23,7 +23,8 @@ class RetentionTest {
     "1Gi, 1, 1, 140, 64",
     "1Gi, 1, 1000, 1, 64"
   })
-  void followsFromTheDisk(String size, int volumes, int partitions, long kept, long segment) {
+  void derivesRetentionFromVolumeSize(
+      String size, int volumes, int partitions, long kept, long segment) {
     Map<String, String> options = Retention.options(
         config(Map.of()), new Storage(size, "local-path", volumes, "kraft"), partitions);
     assertEquals(kept, mebibytes(options, "log.retention.bytes", 0));
@@ -40,25 +41,25 @@ class RetentionTest {
         "log.retention.ms=-1",
         "log.cleanup.policy=compact"
       })
-  void isNotDerivedWhereSomebodyDecidesIt(String option) {
+  void setsNoDefaultWhenUserConfiguresRetention(String option) {
     assertTrue(of(option).isEmpty());
   }
 
   @ParameterizedTest
   @ValueSource(
       strings = {"log.retention.hours=72", "log.retention.ms=1000", "log.cleanup.policy=delete"})
-  void isDerivedWhereSomebodyKeepsLess(String option) {
+  void setsDefaultWhenRetentionTimeIsShorter(String option) {
     assertEquals(1536, mebibytes(of(option), "log.retention.bytes", 0));
   }
 
   @Test
-  void aSegmentHoldsTheLargestMessage() {
+  void segmentFitsLargestMessage() {
     assertEquals(
         801, mebibytes(of("message.max.bytes=" + (800L << 20)), "log.segment.bytes", 1024));
   }
 
   @Test
-  void aWrittenSegmentStays() {
+  void keepsExplicitSegmentSize() {
     Map<String, String> options = of("log.segment.bytes=" + (128L << 20));
     assertEquals(1920, mebibytes(options, "log.retention.bytes", 0));
     assertEquals(1, options.size());

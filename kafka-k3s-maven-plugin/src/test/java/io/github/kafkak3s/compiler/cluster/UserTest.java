@@ -20,7 +20,7 @@ class UserTest {
     "Shop, orders-user.x--53hop",
     "_a@b.c, orders-user.x--5fa-40b-2ec"
   })
-  void secretHasTheNameOfItsUser(String user, String secret) {
+  void derivesSecretNameFromUserName(String user, String secret) {
     assertEquals(secret, User.secretName("orders", user));
   }
 

@@ -15,20 +15,20 @@ class ConfigChecksumTest {
   private final String before = checksum(Clusters.dedicated(3, "{}"));
 
   @Test
-  void anotherBrokerRollsNoOther() {
+  void addingBrokersKeepsChecksum() {
     // With twelve brokers, one pod name is a prefix of another.
     assertEquals(before, checksum(Clusters.dedicated(12, "{}")));
   }
 
   @Test
-  void nodesOfAPoolWithDifferentOptionsCountEach() {
+  void perNodeConfigDifferenceChangesChecksum() {
     Cluster cluster = Clusters.dedicated(3, "{}");
     cluster.pools().get(1).nodes().get(2).options().put("num.io.threads", "4");
     assertNotEquals(before, checksum(cluster));
   }
 
   @Test
-  void policyRestartLabelsAndResourcesDoNotCount() {
+  void formatPolicyRestartAndLabelsKeepChecksum() {
     assertEquals(before, checksum(Clusters.dedicated(3, """
         metadata: {labels: {team: shop}}
         spec:
@@ -39,13 +39,13 @@ class ConfigChecksumTest {
   }
 
   @Test
-  void loggingCountsAndWhatFormatsDoesNot() {
+  void loggingChangesChecksumButMetadataVersionDoesNot() {
     assertNotEquals(before, checksum(Clusters.dedicated(3, "{spec: {logging: {root: WARN}}}")));
     assertEquals(before, checksum(Clusters.dedicated(3, "{spec: {metadataVersion: 4.2-IV1}}")));
   }
 
   @Test
-  void aPatchOfTheConfigurationCountsWhole() {
+  void patchedConfigMapIsHashedCompletely() {
     String patched = checksum(Clusters.dedicated(3, "{}"), "{op: add, path: /data/more, value: x}");
     assertNotEquals(before, patched);
     assertNotEquals(
@@ -63,7 +63,7 @@ class ConfigChecksumTest {
         "{op: add, path: /data/format.sh, value: cp -R /etc/kafka-k3s/* $copy}",
         "{op: replace, path: /data/format.policy, value: \"bootstrap=false\\n\"}"
       })
-  void aPatchOfWhatPodsDoNotReadAtStartDoesNotCount(String operation) {
+  void patchOfMetadataOrFormatFilesKeepsChecksum(String operation) {
     assertEquals(before, checksum(Clusters.dedicated(3, "{}"), operation));
   }
 

@@ -22,13 +22,13 @@ class ImageListTest {
     "quay.io/x@sha256:00, quay.io/x@sha256:00",
     "quay.io/x:1@sha256:00, quay.io/x:1@sha256:00"
   })
-  void completesAsAContainerRuntimeDoes(String reference, String qualified) {
+  void qualifiesReferencesLikeContainerRuntime(String reference, String qualified) {
     assertEquals(qualified, ImageList.qualified(reference));
     assertEquals(qualified, ImageList.qualified(qualified));
   }
 
   @Test
-  void collectsEveryContainerAndImageVolumeOfAnyKindOnce() {
+  void collectsDistinctContainerAndVolumeImages() {
     Object list = Trees.tree("""
             kind: List
             items:

@@ -16,7 +16,7 @@ class MetricsTest {
       Clusters.smallest("{spec: {metrics: {podMonitor: true, alerts: true, dashboard: true}}}");
 
   @Test
-  void nothingElseChanges() {
+  void enablingMetricsLeavesOtherObjectsUnchanged() {
     List<RenderedObject> watched = render(WATCHED);
     List<RenderedObject> before = render(Clusters.smallest());
     assertTrue(watched.containsAll(before), "no pod of Kafka restarts");
@@ -24,7 +24,7 @@ class MetricsTest {
   }
 
   @Test
-  void alertsAndDashboardAreAboutThisClusterAlone() {
+  void scopesAlertsAndDashboardToCluster() {
     List<RenderedObject> objects = render(WATCHED);
     Map<String, Object> alerts = PatchesTest.tree(objects, "kafka-prometheusrule.yaml");
     for (Object alert : Trees.listAt(alerts, "spec", "groups", 0, "rules")) {
@@ -41,7 +41,7 @@ class MetricsTest {
   }
 
   @Test
-  void theExporterReachesBrokersThatFewClientsMay() {
+  void restrictedNetworkPolicyAllowsExporter() {
     Object rule = Trees.at(
         PatchesTest.tree(
             render(Clusters.smallest(

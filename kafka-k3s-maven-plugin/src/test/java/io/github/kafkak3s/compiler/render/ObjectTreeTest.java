@@ -45,7 +45,7 @@ class ObjectTreeTest {
   }
 
   @Test
-  void emptyObjectsStayAndEmptyMapsAndListsGo() {
+  void keepsEmptyObjectsAndOmitsEmptyCollections() {
     Volume volume = new Volume();
     volume.setEmptyDir(new EmptyDirVolumeSource());
     PodSpec pod = new PodSpec();
@@ -57,7 +57,7 @@ class ObjectTreeTest {
   }
 
   @Test
-  void fieldsThatTheModelDoesNotKnowAreCarried() {
+  void keepsAdditionalProperties() {
     PodSpec pod = new PodSpec();
     Map<String, Object> unknown = new LinkedHashMap<>();
     unknown.put("a", List.of(new Quantity("1Gi"), 2, "x", true));
@@ -66,14 +66,14 @@ class ObjectTreeTest {
   }
 
   @Test
-  void whatNoTreeHoldsIsAnErrorOfOurs() {
+  void throwsOnUnsupportedValueType() {
     PodSpec pod = new PodSpec();
     pod.setAdditionalProperty("thread", Thread.currentThread());
     assertThrows(IllegalStateException.class, () -> ObjectTree.of(pod));
   }
 
   @Test
-  void aVolumeOfAKindThatIsNotRenderedIsAnErrorOfOurs() {
+  void throwsOnUnsupportedVolumeSource() {
     Volume volume = new Volume();
     volume.setName("keys");
     volume.setSecret(new SecretVolumeSource());
@@ -82,7 +82,7 @@ class ObjectTreeTest {
 
   /** Checks that every rendered model field is named as in the Kubernetes API. */
   @Test
-  void namesOfFieldsAreThoseOfTheApi() {
+  void modelFieldNamesMatchApi() {
     Set<Class<?>> seen = new HashSet<>();
     for (Class<?> kind : List.of(
         Namespace.class,

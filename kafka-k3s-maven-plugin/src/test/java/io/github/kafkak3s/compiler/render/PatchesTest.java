@@ -22,7 +22,7 @@ class PatchesTest {
   private final Findings findings = new Findings();
 
   @Test
-  void changesJustTheTargetInTheOrderOfTheOperations() {
+  void appliesOperationsInOrderToTargetOnly() {
     List<RenderedObject> objects = render(
         patch(
             "StatefulSet",
@@ -43,7 +43,7 @@ class PatchesTest {
   }
 
   @Test
-  void everyPatchOfOneTargetIsDoneInOrder() {
+  void appliesMultiplePatchesInOrder() {
     List<RenderedObject> objects = render(
         patch("Service", "kafka", "{op: add, path: /spec/x, value: 1}"),
         patch("Service", "kafka", "{op: replace, path: /spec/x, value: 2}"));
@@ -59,7 +59,7 @@ class PatchesTest {
         "statefulset | kafka   | did you mean \"StatefulSet/kafka\"?",
         "Deployment  | gateway | the objects are Namespace/kafka, ServiceAccount/kafka"
       })
-  void aMissingTargetIsReportedWhereItIsNamed(String kind, String name, String help) {
+  void reportsMissingTarget(String kind, String name, String help) {
     render(patch(kind, name, "{op: add, path: /spec/x, value: 1}"));
     Finding finding = onlyFinding();
     assertEquals("KK0010", finding.rule().id());
@@ -69,7 +69,7 @@ class PatchesTest {
   }
 
   @Test
-  void aFailingOperationIsReportedWhereItStandsAndLeavesTheObjectAlone() {
+  void reportsFailedOperationAndLeavesObjectUnchanged() {
     List<RenderedObject> objects = render(patch(
         "Service",
         "kafka",
@@ -99,7 +99,7 @@ class PatchesTest {
         "apiVersion         | {op: remove, path: ''}",
         "apiVersion         | {op: replace, path: '', value: []}"
       })
-  void identityStays(String field, String operation) {
+  void rejectsChangesToKindNameOrNamespace(String field, String operation) {
     render(patch("Service", "kafka", operation));
     Finding finding = onlyFinding();
     assertEquals("KK0011", finding.rule().id());
@@ -114,7 +114,7 @@ class PatchesTest {
         "{op: add, path: /spec/x, value: null}",
         "{op: replace, path: /spec/type, value: [{a: null}]}",
       })
-  void nullIsRefusedSinceNoManifestHoldsIt(String operation) {
+  void rejectsNullValues(String operation) {
     render(patch("Service", "kafka", operation));
     Finding finding = onlyFinding();
     assertEquals("KK0011", finding.rule().id());
@@ -122,7 +122,7 @@ class PatchesTest {
   }
 
   @Test
-  void anObjectWhoseTextComesToHoldAVariableIsKeptFromFlux() {
+  void disablesFluxSubstitutionWhenPatchAddsVariable() {
     List<RenderedObject> objects = render(
         patch("ConfigMap", "kafka-config", "{op: add, path: /data/note, value: '${HOME}'}"),
         patch(

@@ -15,7 +15,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 /** Tests how kafka.yaml fields affect the pods and config of the minimal cluster. */
 class PodTemplateTest {
   @Test
-  void kafkaThreeNineLogsByLog4jOne() {
+  void usesLog4j1BeforeKafka4() {
     Object pod = pod("{spec: {version: 3.9.2}}");
     assertTrue(Trees.listAt(pod, "containers", 0, "command")
         .contains("KAFKA_LOG4J_OPTS=-Dlog4j.configuration=file:/etc/kafka-k3s/log4j.properties"));
@@ -41,7 +41,7 @@ class PodTemplateTest {
   }
 
   @Test
-  void loggersFollowTheRootLogger() {
+  void rendersNamedLoggersAfterRootLogger() {
     String text = data("{spec: {logging: {root: ERROR, loggers: {b: 'OFF', a.x: TRACE}}}}")
         .get("log4j2.yaml");
     assertEquals("""
@@ -59,7 +59,7 @@ class PodTemplateTest {
   }
 
   @Test
-  void confluentsImageHasItsToolsElsewhere() {
+  void usesConfluentToolPaths() {
     String cpKafka = """
         spec:
           version: 4.0.0
@@ -79,14 +79,14 @@ class PodTemplateTest {
   }
 
   @Test
-  void theFirstFormatMayNameAMetadataVersion() {
+  void passesMetadataVersionToFormatScript() {
     assertTrue(data("{spec: {metadataVersion: 4.2-IV1}}").get("format.sh").contains("""
                   --cluster-id=q3mBf0RzTkSVh7nXw2LdYA --release-version=4.2-IV1 --config "$config"
                 """));
   }
 
   @Test
-  void policyNamesThePodsThatMayFormatWhereNoProgramAsksTheOthers() {
+  void listsReformatPodsOnlyBeforeKafka41() {
     String reformat = "bootstrap: false, reformat: [kafka-2, kafka-0]";
     assertEquals(
         "bootstrap=false\nreformat=kafka-0\nreformat=kafka-2\n",
@@ -95,7 +95,7 @@ class PodTemplateTest {
   }
 
   @Test
-  void severalDisksHaveAClaimEachAndTheMetadataOnTheFirst() {
+  void jbodUsesOnePvcPerDiskWithMetadataOnFirst() {
     String threeDisks = ofPool("storage: {size: 20Gi, class: longhorn, volumes: 3}");
     Map<String, Object> set = statefulSet(threeDisks);
     assertEquals(
@@ -121,7 +121,7 @@ class PodTemplateTest {
   }
 
   @Test
-  void jvmOptionsStandInTheCommandBeforeTheTool() {
+  void putsJvmOptionsBeforeStartScript() {
     List<?> command = Trees.listAt(
         pod(ofPool("jvmOptions: ['-XX:+UseZGC', '-Da=b']")), "containers", 0, "command");
     assertEquals(
@@ -133,7 +133,7 @@ class PodTemplateTest {
   }
 
   @Test
-  void zoneSelectorPriorityAndRestartAreThePools() {
+  void appliesPoolSchedulingFieldsAndAnnotations() {
     String changes = ofPool("""
         zone: a, nodeSelector: {disk: ssd}, priorityClassName: high, restart: 2026-11-22 certificates,
         podLabels: {tier: data}, podAnnotations: {a/b: c}
@@ -158,7 +158,7 @@ class PodTemplateTest {
   }
 
   @Test
-  void tolerationsOfThePoolFollowOursAndItsWordOnOneOfOursCounts() {
+  void poolTolerationsExtendAndOverrideDefaults() {
     assertEquals(Trees.tree("""
             - {key: node.kubernetes.io/not-ready, operator: Exists, effect: NoExecute}
             - {key: dedicated, operator: Equal, value: kafka, effect: NoSchedule}
@@ -172,7 +172,7 @@ class PodTemplateTest {
   }
 
   @Test
-  void preferredSpreadWeighsAHundred() {
+  void preferredSpreadUsesWeight100() {
     Object affinity = Trees.at(pod(ofPool("spread: preferred")), "affinity", "podAntiAffinity");
     assertEquals(Trees.tree("""
             preferredDuringSchedulingIgnoredDuringExecution:
@@ -185,14 +185,14 @@ class PodTemplateTest {
   }
 
   @Test
-  void furtherBrokersChangeNoPodThatIsThere() {
+  void addingBrokerPoolKeepsExistingPodTemplate() {
     assertEquals(
         Trees.at(statefulSet("{}"), "spec", "template"),
         Trees.at(statefulSet(withTwoMore("broker")), "spec", "template"));
   }
 
   @Test
-  void controllersThatAreNoBrokersAreKeptApartToo() {
+  void addsAntiAffinityForDedicatedControllers() {
     Object affinity = Trees.at(
         pod(withTwoMore("controller")),
         "affinity",
@@ -203,7 +203,7 @@ class PodTemplateTest {
 
   @ParameterizedTest
   @CsvSource({"10Gi, 15", "29Gi, 15", "100Gi, 30", "1Ti, 240", "4Ti, 960", "1Ei, 15360"})
-  void theStartupProbeWaitsUntilTheDiskCanHaveBeenRead(String size, int minutes) {
+  void startupProbeScalesWithVolumeSize(String size, int minutes) {
     Object probe = Trees.at(
         pod(ofPool("storage: {size: %s, class: longhorn}".formatted(size))),
         "containers",
@@ -215,7 +215,7 @@ class PodTemplateTest {
   }
 
   @Test
-  void whoReadsMetricsReachesTheirPort() {
+  void networkPolicyAllowsMetricsClients() {
     Object rule = Trees.at(
         PatchesTest.tree(
             render("{spec: {metrics: {jmxPort: 9404, clients: [{namespace: monitoring}]}}}"),
@@ -240,7 +240,7 @@ class PodTemplateTest {
     "orders, restricted",
     "kafkas,"
   })
-  void onlyKafkasOwnNamespaceRefusesPods(String namespace, String enforced) {
+  void enforcesPodSecurityOnlyInDedicatedNamespace(String namespace, String enforced) {
     Map<String, Object> object = PatchesTest.tree(
         render("{metadata: {name: orders, namespace: %s}}".formatted(namespace)),
         "orders-namespace.yaml");
@@ -250,12 +250,12 @@ class PodTemplateTest {
   }
 
   @Test
-  void withoutSpreadAndZoneThereIsNoAffinity() {
+  void omitsAffinityWithoutSpreadOrZone() {
     assertNull(Trees.at(pod(ofPool("spread: none")), "affinity"));
   }
 
   @Test
-  void resourcesKeepTheirText() {
+  void preservesResourceQuantities() {
     assertEquals(Trees.tree("""
             limits: {memory: 1536Mi}
             requests: {cpu: 1500m, ephemeral-storage: 1G, memory: 1536Mi}
@@ -267,7 +267,7 @@ class PodTemplateTest {
   }
 
   @Test
-  void clientsOfNamedNamespacesAndKafkasOwnPodsOnly() {
+  void networkPolicyAllowsOnlyListedNamespacesAndKafkaPods() {
     Object rule = Trees.at(
         PatchesTest.tree(
             render("{spec: {networkPolicy: {clients: [{namespace: shop}, {namespace: billing}]}}}"),

@@ -17,7 +17,7 @@ import org.junit.jupiter.api.Test;
 class ProvisionRendererTest {
   /** The API server accepts 256 KiB of annotations, and kubectl copies each object into one. */
   @Test
-  void thousandsOfTopicsFitIntoObjectsThatKubectlCanApply() {
+  void splitsLargeStateToFitAnnotationLimit() {
     String topics = IntStream.range(0, 3_000)
         .mapToObj(i -> "some.company.topic.with-a-long-name.%s: {config: {retention.ms: 604800000, "
                 .formatted(i)
@@ -45,7 +45,7 @@ class ProvisionRendererTest {
    * content-hashed names, the reverted object would already exist and not run.
    */
   @Test
-  void everyChangeOfTopicsChangesThePodOfTheSameDeployment() {
+  void topicChangeUpdatesProvisionerPodTemplate() {
     Object week = deployment("{orders: {config: {retention.ms: 604800000}}}");
     Object forever = deployment("{orders: {config: {retention.ms: -1}}}");
     assertEquals(Trees.at(week, "metadata"), Trees.at(forever, "metadata"));

@@ -75,7 +75,7 @@ class RenderedClustersTest {
   }
 
   @Property(tries = 60, edgeCases = EdgeCasesMode.NONE)
-  void hostsArePartedForEachRoleOfThePodOverAllPools(@ForAll("clusters") Cluster cluster) {
+  void antiAffinityCoversEachRoleAcrossPools(@ForAll("clusters") Cluster cluster) {
     Map<String, Map<String, Object>> objects = render(cluster);
     Map<String, Map<String, String>> pods = podLabels(cluster, objects);
     for (Pool pool : cluster.pools()) {
@@ -109,7 +109,7 @@ class RenderedClustersTest {
   }
 
   @Property(tries = 60, edgeCases = EdgeCasesMode.NONE)
-  void selectorsUseOurOwnLabelsAndNothingThatTheUserWrites(@ForAll("clusters") Cluster cluster) {
+  void selectorsUseOnlyGeneratedLabels(@ForAll("clusters") Cluster cluster) {
     for (Map<String, Object> object : render(cluster).values()) {
       selectors(object)
           .forEach(selector -> assertTrue(
@@ -127,7 +127,7 @@ class RenderedClustersTest {
   }
 
   @Property(tries = 60, edgeCases = EdgeCasesMode.NONE)
-  void portsHaveNamesThatProbesAndServicesFind(@ForAll("clusters") Cluster cluster) {
+  void probesAndServicesReferenceExistingPortNames(@ForAll("clusters") Cluster cluster) {
     Map<String, Map<String, Object>> objects = render(cluster);
     for (Pool pool : cluster.pools()) {
       Object container =
@@ -159,7 +159,7 @@ class RenderedClustersTest {
   }
 
   @Property(tries = 60, edgeCases = EdgeCasesMode.NONE)
-  void whatContainersNameIsThere(@ForAll("clusters") Cluster cluster) {
+  void containersReferenceOnlyExistingVolumes(@ForAll("clusters") Cluster cluster) {
     Map<String, Map<String, Object>> objects = render(cluster);
     for (Pool pool : cluster.pools()) {
       Map<String, Object> set = statefulSet(objects, pool);
@@ -194,7 +194,7 @@ class RenderedClustersTest {
   }
 
   @Property(tries = 60, edgeCases = EdgeCasesMode.NONE)
-  void everyObjectStandsInAFileOfItsOwnAndCanBeWritten(@ForAll("clusters") Cluster cluster) {
+  void eachObjectSerializesToUniqueFile(@ForAll("clusters") Cluster cluster) {
     Findings findings = new Findings();
     List<RenderedObject> objects = Renderer.render(cluster, List.of(), findings);
     assertEquals(List.of(), findings.sorted());
@@ -216,7 +216,7 @@ class RenderedClustersTest {
   }
 
   @Property(tries = 60, edgeCases = EdgeCasesMode.NONE)
-  void sameClusterSameTrees(@ForAll("clusters") Cluster cluster) {
+  void renderingIsDeterministic(@ForAll("clusters") Cluster cluster) {
     assertEquals(
         Renderer.render(cluster, List.of(), new Findings()),
         Renderer.render(cluster, List.of(), new Findings()));

@@ -74,7 +74,7 @@ class ClientPropertiesTest {
   }
 
   /** Performs a TLS handshake and returns the server's session. */
-  private static SSLSession shakeHands(SslFactory server, Map<String, ?> client, String host)
+  private static SSLSession handshake(SslFactory server, Map<String, ?> client, String host)
       throws SSLException {
     try (SslFactory factory = new SslFactory(ConnectionMode.CLIENT)) {
       factory.configure(client);
@@ -115,17 +115,17 @@ class ClientPropertiesTest {
     cluster.pools().get(0).nodes().forEach(node -> hosts.add(node.host()));
     try (SslFactory nodes = nodes(cluster, clientAuth)) {
       for (String host : hosts) {
-        SSLSession session = shakeHands(nodes, client, host);
+        SSLSession session = handshake(nodes, client, host);
         if (!user.isEmpty()) {
           assertEquals(user, session.getPeerPrincipal().getName());
         }
       }
-      assertThrows(SSLException.class, () -> shakeHands(nodes, client, "billing-bootstrap"));
+      assertThrows(SSLException.class, () -> handshake(nodes, client, "billing-bootstrap"));
     }
   }
 
   @Test
-  void certificateLetsItsUserIn() throws Exception {
+  void clientCertificateAuthenticatesUser() throws Exception {
     Cluster cluster = SecuredCluster.with(
         "tls: {secret: orders-tls}",
         "authentication: mutual-tls",
@@ -138,7 +138,7 @@ class ClientPropertiesTest {
   }
 
   @Test
-  void passwordIsThatOfTheSecret() throws Exception {
+  void jaasConfigUsesPasswordFromSecret() throws Exception {
     Cluster cluster = SecuredCluster.withUsers("shop");
     String secret = secret(cluster, "orders-user-shop");
     Map<String, ?> client = client(secret);
@@ -155,7 +155,7 @@ class ClientPropertiesTest {
   }
 
   @Test
-  void clientsFromOutsideKnowTheNodesByTheAddressesThatTheyUse() throws Exception {
+  void certificateCoversExternalAddresses() throws Exception {
     Cluster cluster = SecuredCluster.with(
         "tls: {secret: orders-tls}",
         "listeners:",
@@ -165,15 +165,15 @@ class ClientPropertiesTest {
     Map<String, ?> web = client(secret, "client-web.properties");
     assertEquals(List.of("kafka.example.com:443"), web.get("bootstrap.servers"));
     try (SslFactory nodes = nodes(cluster, "none")) {
-      shakeHands(nodes, web, "kafka.example.com");
-      shakeHands(nodes, web, "orders-2.kafka.example.com");
-      shakeHands(nodes, client(secret, "client-lan.properties"), "192.0.2.10");
-      assertThrows(SSLException.class, () -> shakeHands(nodes, web, "192.0.2.11"));
+      handshake(nodes, web, "kafka.example.com");
+      handshake(nodes, web, "orders-2.kafka.example.com");
+      handshake(nodes, client(secret, "client-lan.properties"), "192.0.2.10");
+      assertThrows(SSLException.class, () -> handshake(nodes, web, "192.0.2.11"));
     }
   }
 
   @Test
-  void whoeverTrustsTheAuthorityMayComeWithoutALogin() throws Exception {
+  void connectsWithTlsWithoutAuthentication() throws Exception {
     Cluster cluster = SecuredCluster.with("tls: {secret: orders-tls}");
     connect(cluster, client(secret(cluster, "orders-client")), "none", "");
   }

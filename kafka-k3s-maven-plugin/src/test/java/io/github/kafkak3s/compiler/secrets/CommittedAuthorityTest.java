@@ -53,7 +53,7 @@ class CommittedAuthorityTest {
   }
 
   @Test
-  void clusterThatHasFormedHasSecrets() throws Exception {
+  void bootstrapFalseImpliesExistingSecrets() throws Exception {
     assertFalse(isInUse(TLS));
     assertTrue(isInUse(TLS, "bootstrap: false"));
     assertTrue(isInUse("tls: {secret: orders-tls, plaintext: open}", "bootstrap: false"));
@@ -61,12 +61,12 @@ class CommittedAuthorityTest {
   }
 
   @Test
-  void runningClusterThatGetsTlsHasNone() throws Exception {
+  void clusterMigratingToTlsHasNoSecrets() throws Exception {
     assertFalse(isInUse("tls: {secret: orders-tls, plaintext: used}", "bootstrap: false"));
   }
 
   @Test
-  void publicCertificateIsASignOfItsOwn() throws Exception {
+  void committedCaCertificateImpliesExistingSecrets() throws Exception {
     Path certificate = project.resolve("deploy/orders/orders-ca.crt");
     Files.createDirectories(certificate.getParent());
     Files.createFile(certificate);
@@ -74,7 +74,7 @@ class CommittedAuthorityTest {
   }
 
   @Test
-  void encryptedCertificateOfTheNodesHasAnAuthority() throws Exception {
+  void sealedCertificateImpliesExistingCa() throws Exception {
     for (String name : new String[] {"orders-tls", "orders-ca", "orders-user-shop"}) {
       Files.writeString(project.resolve("sealed.yaml"), """
           apiVersion: bitnami.com/v1alpha1

@@ -61,7 +61,7 @@ class SecretDirectoryTest {
   }
 
   @Test
-  void firstRunMakesAllForTheirOwnerAlone() throws Exception {
+  void firstRunCreatesAllSecretsWithOwnerOnlyPermissions() throws Exception {
     SecretDirectory.Result result = complete(SecuredCluster.withUsers("shop", "billing"));
     assertEquals(
         List.of("orders-tls", "orders-user-billing", "orders-user-shop"), result.written());
@@ -86,7 +86,7 @@ class SecretDirectoryTest {
 
   /** Existing clients keep their password, including special characters. */
   @Test
-  void aPasswordOfOnesOwnIsKeptInEveryFile() throws Exception {
+  void usesProvidedPasswordInAllClientFiles() throws Exception {
     Cluster cluster = SecuredCluster.withUsers("shop", "scada");
     String own = "pa\"ss\\w=#'ö d";
     Files.createDirectories(directory());
@@ -113,7 +113,7 @@ class SecretDirectoryTest {
   }
 
   @Test
-  void anApplicationElsewhereGetsACopy() throws Exception {
+  void copiesUserSecretToApplicationNamespace() throws Exception {
     Cluster cluster = SecuredCluster.with(
         "tls: {secret: orders-tls}",
         "authentication: scram-sha-512",
@@ -132,7 +132,7 @@ class SecretDirectoryTest {
 
   /** A password-only Secret does not show that the running cluster's CA has been fetched. */
   @Test
-  void aPasswordAloneMakesNoSecondAuthority() throws Exception {
+  void passwordOnlySecretDoesNotCreateSecondCa() throws Exception {
     Files.createDirectories(directory());
     Files.writeString(
         directory().resolve("orders-user-shop.yaml"),
@@ -159,7 +159,7 @@ class SecretDirectoryTest {
   }
 
   @Test
-  void newUserTrustsTheSameAuthority() throws Exception {
+  void newUserTrustsExistingCa() throws Exception {
     complete(SecuredCluster.withUsers("shop"));
     Map<String, String> before = texts();
     SecretDirectory.Result result = complete(SecuredCluster.withUsers("shop", "a.b-c"));
@@ -171,7 +171,7 @@ class SecretDirectoryTest {
   }
 
   @Test
-  void whatIsRemovedIsMadeAnew() throws Exception {
+  void regeneratesDeletedSecrets() throws Exception {
     Cluster cluster = SecuredCluster.withUsers("shop", "billing");
     complete(cluster);
     Map<String, String> before = texts();
@@ -185,7 +185,7 @@ class SecretDirectoryTest {
   }
 
   @Test
-  void lostAuthorityIsNotReplaced() throws Exception {
+  void doesNotReplaceMissingCa() throws Exception {
     complete(SecuredCluster.withUsers("shop"));
     Files.delete(directory().resolve("orders-ca.yaml"));
     Map<String, String> before = texts();
@@ -197,7 +197,7 @@ class SecretDirectoryTest {
   }
 
   @Test
-  void authorityComesBackFromTheCluster() throws Exception {
+  void reusesCaExportedFromCluster() throws Exception {
     Cluster cluster = SecuredCluster.withUsers("shop");
     complete(cluster);
     String certificate = value("orders-ca", "tls.crt");
@@ -228,7 +228,7 @@ class SecretDirectoryTest {
   }
 
   @Test
-  void clusterHasOneAuthorityOnEveryComputer() throws Exception {
+  void requiresFetchingExistingCaOnAnotherMachine() throws Exception {
     complete(SecuredCluster.withUsers("shop"));
     String authority = Files.readString(certificate());
     assertEquals(value("orders-ca", "tls.crt"), authority);
@@ -258,7 +258,7 @@ class SecretDirectoryTest {
   }
 
   @Test
-  void secondAuthorityIsNoticed() throws Exception {
+  void detectsMismatchedCa() throws Exception {
     complete(SecuredCluster.withUsers("shop"));
     String other = Files.readString(directory().resolve("orders-user-shop.yaml"));
     String fetched = fetched("orders-ca", "orders-tls");
@@ -285,7 +285,7 @@ class SecretDirectoryTest {
   }
 
   @Test
-  void whatIsNoAuthorityIsSaidWithoutItsContent() throws Exception {
+  void reportsInvalidCaWithoutLeakingContent() throws Exception {
     Cluster cluster = SecuredCluster.withUsers("shop");
     complete(cluster);
     Path authority = directory().resolve("orders-ca.yaml");
@@ -311,14 +311,14 @@ class SecretDirectoryTest {
   }
 
   @Test
-  void oneNameForTwoSecretsIsRefused() {
+  void rejectsSecretNameCollision() {
     Cluster cluster = SecuredCluster.with("tls: {secret: orders-ca}");
     assertThrows(GeneralSecurityException.class, () -> complete(cluster));
     assertFalse(Files.exists(directory().resolve("orders-ca.yaml")));
   }
 
   @Test
-  void linkedDirectoryIsFollowedAndAFileInTheWayStays() throws Exception {
+  void followsSymlinkAndKeepsConflictingFile() throws Exception {
     Path elsewhere = Files.createDirectory(temporary.resolve("elsewhere"));
     Files.createDirectories(directory().getParent());
     Files.createSymbolicLink(directory(), elsewhere);
@@ -333,7 +333,7 @@ class SecretDirectoryTest {
   }
 
   @Test
-  void certManagerSignsAndWeMakePasswords() throws Exception {
+  void generatesOnlyPasswordsWithCertManager() throws Exception {
     String tls = "tls: {certManager: {issuer: internal}}";
     String users = "users: {shop: {}}";
     assertEquals(

@@ -87,7 +87,7 @@ class EveryFieldTest {
   }
 
   @TestFactory
-  Stream<DynamicTest> changesTheManifestsAndIsFoundFromThem() throws IOException {
+  Stream<DynamicTest> everyFieldAffectsManifestsAndIsMappedBack() throws IOException {
     List<Example> examples = new ArrayList<>();
     for (Path directory : CaseFiles.cases(GoldenBundles.GROUP)) {
       Path file = directory.resolve("kafka.yaml");

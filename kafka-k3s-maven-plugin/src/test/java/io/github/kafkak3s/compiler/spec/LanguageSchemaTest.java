@@ -26,7 +26,7 @@ class LanguageSchemaTest {
   private final Schema schema = REGISTRY.getSchema(LanguageSchema.json(), InputFormat.JSON);
 
   @TestFactory
-  Stream<DynamicTest> takesEveryGoodFile() throws IOException {
+  Stream<DynamicTest> acceptsAllValidFiles() throws IOException {
     return CaseFiles.cases("bundles").stream()
         .map(directory -> dynamicTest(
             directory.getFileName().toString(),
@@ -34,23 +34,23 @@ class LanguageSchemaTest {
   }
 
   @TestFactory
-  Stream<DynamicTest> refusesWhatTheReaderRefusesByForm() throws IOException {
+  Stream<DynamicTest> rejectsStructurallyInvalidFiles() throws IOException {
     return CaseFiles.cases("bad-input").stream()
-        .filter(LanguageSchemaTest::isRefusedByForm)
+        .filter(LanguageSchemaTest::isStructurallyInvalid)
         .map(directory -> dynamicTest(
             directory.getFileName().toString(),
             () -> assertFalse(problems(directory).isEmpty())));
   }
 
   @Test
-  void isItselfASchema() {
+  void conformsToDraft07MetaSchema() {
     Schema metaSchema =
         REGISTRY.getSchema(SchemaLocation.of("http://json-schema.org/draft-07/schema#"));
     assertEquals(List.of(), metaSchema.validate(LanguageSchema.json(), InputFormat.JSON));
     assertFalse(metaSchema.validate("{\"type\": 1}", InputFormat.JSON).isEmpty());
   }
 
-  private static boolean isRefusedByForm(Path directory) {
+  private static boolean isStructurallyInvalid(Path directory) {
     String name = directory.getFileName().toString();
     return name.startsWith("unknown-field")
         || name.equals("not-supported-yet")

@@ -33,7 +33,7 @@ class AdmissionPolicyTest {
    * rejected.
    */
   @Test
-  void changesOfKafkaYaml() throws Exception {
+  void rejectsOnlyChangesThatRemovePods() throws Exception {
     for (TransitionCase plain : TransitionCase.all()) {
       TransitionCase change =
           plain.name().startsWith("admission-policy") ? plain : plain.withPolicy();
@@ -60,7 +60,7 @@ class AdmissionPolicyTest {
   private void apply(String name, List<Bundle> before, List<Bundle> after) {
     Map<String, Bundle> old =
         before.stream().collect(Collectors.toMap(Bundle::directory, bundle -> bundle));
-    server.has(before);
+    server.install(before);
     for (Bundle bundle : after) {
       if (old.containsKey(bundle.directory())) {
         server.apply(name, old.get(bundle.directory()), bundle);
@@ -70,12 +70,12 @@ class AdmissionPolicyTest {
 
   /** Checks the policy's response to common kubectl commands. */
   @Test
-  void commands() throws Exception {
+  void rejectsDestructiveKubectlCommands() throws Exception {
     TransitionCase growth = TransitionCase.of("grows-to-three").withPolicy();
     Bundle bundle = growth.next().get(0);
     Map<String, Map<String, Object>> objects = ApiServer.objects(bundle);
     Map<String, Object> set = objects.get("StatefulSet/kafka");
-    server.has(List.of(bundle));
+    server.install(List.of(bundle));
     for (int replicas : List.of(0, 1, 3, 4)) {
       server.request(
           "kubectl scale statefulset kafka --replicas=" + replicas,
@@ -123,7 +123,7 @@ class AdmissionPolicyTest {
     Map<String, Object> terminating = new TreeMap<>(namespace);
     terminating.put(
         "metadata", Map.of("name", "kafka", "deletionTimestamp", "2026-12-24T00:00:00Z"));
-    server.has(List.of(bundle), terminating);
+    server.install(List.of(bundle), terminating);
     server.delete("the namespace controller deletes claims", claim("data-kafka-1"));
     server.delete("the namespace controller deletes the statefulset", set);
     Golden.check(
@@ -190,10 +190,10 @@ class AdmissionPolicyTest {
    * policy. The added pool must stay protected.
    */
   @Test
-  void aPolicyThatWasRolledBackProtectsNewerPools() throws Exception {
+  void rolledBackPolicyProtectsNewerPools() throws Exception {
     Bundle before = POOL.committed().get(0);
     Map<String, Map<String, Object>> grown = ApiServer.objects(POOL.next().get(0));
-    server.has(List.of(before));
+    server.install(List.of(before));
     Map<String, Object> set = grown.get("StatefulSet/kafka-more");
     server.delete("StatefulSet", set);
     server.delete("ConfigMap", grown.get("ConfigMap/kafka-more-config"));
@@ -207,10 +207,10 @@ class AdmissionPolicyTest {
 
   /** The commit that removes a pool includes a policy that allows the deletion. */
   @Test
-  void anAcceptedRemovalCanBePruned() throws Exception {
+  void allowsPruningAcceptedPoolRemoval() throws Exception {
     Bundle grown = POOL.next().get(0);
     Bundle removed = POOL.accepted("KK9505").get(0);
-    server.has(List.of(removed));
+    server.install(List.of(removed));
     for (String pruned : List.of("StatefulSet/kafka-more", "ConfigMap/kafka-more-config")) {
       server.delete(pruned, ApiServer.objects(grown).get(pruned));
     }
@@ -228,7 +228,7 @@ class AdmissionPolicyTest {
    * effect.
    */
   @Test
-  void staysWhenEverythingIsDeleted() throws Exception {
+  void policyHasFinalizerAndPruneProtection() throws Exception {
     ApiServer.objects(POOL.committed().get(0)).forEach((id, object) -> {
       boolean isPolicy = id.startsWith("ValidatingAdmissionPolicy");
       Map<?, ?> metadata = (Map<?, ?>) object.get("metadata");
@@ -255,12 +255,12 @@ class AdmissionPolicyTest {
    * again.
    */
   @Test
-  void anAcceptedRemovalPassesOnce() throws Exception {
+  void allowsAcceptedRemovalOnlyOnce() throws Exception {
     TransitionCase growth = TransitionCase.of("grows-to-five").withPolicy();
     Bundle five = growth.next().get(0);
     Bundle three = growth.accepted("KK9504 KK9505").get(0);
     Bundle again = growth.next(List.of(three)).get(0);
-    server.has(List.of(five));
+    server.install(List.of(five));
     server.apply("accepted", five, three);
     server.apply("grown again", three, again);
     server.apply("reverted", again, three);
@@ -284,7 +284,7 @@ class AdmissionPolicyTest {
 
   /** Cluster-scoped policy names must be unique per Kafka cluster. */
   @Test
-  void clustersBesideEachOther() throws IOException {
+  void policyNamesAreUniquePerCluster() throws IOException {
     Set<String> names = new TreeSet<>();
     for (String metadata : List.of(
         "{name: kafka, namespace: a}",

@@ -33,18 +33,18 @@ final class ApiServer {
   private final List<Map<String, Object>> inputs = new ArrayList<>();
 
   /** Sets the bundles that are installed for the following requests. */
-  void has(List<Bundle> bundles) {
+  void install(List<Bundle> bundles) {
     List<Map<String, Object>> all = new ArrayList<>();
     bundles.forEach(bundle -> all.addAll(objects(bundle).values()));
-    has(all, ofKind(all, "Namespace"));
+    install(all, ofKind(all, "Namespace"));
   }
 
   /** Installs the first bundle for the following requests, with the given Namespace object. */
-  void has(List<Bundle> bundles, Map<String, Object> namespace) {
-    has(List.copyOf(objects(bundles.get(0)).values()), List.of(namespace));
+  void install(List<Bundle> bundles, Map<String, Object> namespace) {
+    install(List.copyOf(objects(bundles.get(0)).values()), List.of(namespace));
   }
 
-  private void has(List<Map<String, Object>> all, List<Map<String, Object>> namespaces) {
+  private void install(List<Map<String, Object>> all, List<Map<String, Object>> namespaces) {
     Map<String, Object> input = new LinkedHashMap<>();
     input.put("policies", ofKind(all, "ValidatingAdmissionPolicy"));
     input.put("bindings", ofKind(all, "ValidatingAdmissionPolicyBinding"));
@@ -145,7 +145,7 @@ final class ApiServer {
 
   /** Evaluates all requests and returns the decisions by request name, in order. */
   Map<String, String> decide() throws IOException, InterruptedException {
-    Path directory = Files.createDirectories(CaseFiles.own("admission"));
+    Path directory = Files.createDirectories(CaseFiles.forkDirectory("admission"));
     Path input = Files.writeString(directory.resolve("requests.json"), JsonWriter.write(inputs));
     Path output = directory.resolve("decisions.txt");
     Path errors = directory.resolve("errors.txt");

@@ -28,7 +28,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 /** Tests which changes to a committed bundle are rejected and which manual steps they need. */
 class TransitionsTest {
   @TestFactory
-  Stream<DynamicTest> transitions() throws IOException {
+  Stream<DynamicTest> reportsExpectedFindingsAndSteps() throws IOException {
     return TransitionCase.all().stream().map(each -> dynamicTest(each.name(), () -> check(each)));
   }
 
@@ -54,23 +54,24 @@ class TransitionsTest {
     change.check(said);
 
     Set<String> all = Set.copyOf(TransitionRules.ids());
-    assertEquals(List.of(), refused(output, after, all), "every change can be accepted by rule id");
+    assertEquals(
+        List.of(), findingsFor(output, after, all), "every change can be accepted by rule id");
   }
 
   @Test
-  void aCommittedFileWithMergeMarkersIsNotPassedOver(@TempDir Path output) throws IOException {
+  void reportsCommittedFileWithMergeMarkers(@TempDir Path output) throws IOException {
     TransitionCase change = TransitionCase.of("cluster-id");
     commit(output, change);
     Path configMap = output.resolve("kafka/kafka-configmap.yaml");
     Files.writeString(
         configMap, Files.readString(configMap).replace("data:\n", "<<<<<<< HEAD\ndata:\n"));
-    List<Finding> refused = refused(output, change.committed(), Set.of());
+    List<Finding> refused = findingsFor(output, change.committed(), Set.of());
     assertFalse(refused.isEmpty());
     assertEquals("deploy/kafka/kafka-configmap.yaml", refused.get(0).place().file());
   }
 
   @Test
-  void bothSidesOfAMergeMayRun(@TempDir Path output) throws IOException {
+  void comparesWithBothSidesOfMergeConflict(@TempDir Path output) throws IOException {
     TransitionCase change = TransitionCase.of("cluster-id");
     commit(output, change);
     Path configMap = output.resolve("kafka/kafka-configmap.yaml");
@@ -84,15 +85,15 @@ class TransitionsTest {
             "<<<<<<< HEAD\n%s\n=======\n%s\n>>>>>>> other\n"
                 .formatted(line, line.replace(id, "aQvSInm6DzND4U0195N7DA"))));
     List<Bundle> next = change.committed();
-    List<Finding> refused = refused(output, next, Set.of());
+    List<Finding> refused = findingsFor(output, next, Set.of());
     assertEquals(
         List.of(TransitionRules.CLUSTER_ID_CHANGE),
         refused.stream().map(Finding::rule).toList());
-    assertEquals(List.of(), refused(output, next, Set.of("KK9502")));
+    assertEquals(List.of(), findingsFor(output, next, Set.of("KK9502")));
   }
 
   @Test
-  void aClaimThatLostItsSpecIsRefusedAtTheClaim(@TempDir Path output) throws IOException {
+  void reportsPvcTemplateWithoutSpecAtItsLine(@TempDir Path output) throws IOException {
     TransitionCase change = TransitionCase.of("other-class");
     commit(output, change);
     Path statefulSet = output.resolve("kafka/kafka-statefulset.yaml");
@@ -100,14 +101,14 @@ class TransitionsTest {
     int claims = text.indexOf("volumeClaimTemplates:");
     String cut = text.substring(0, text.indexOf("      spec:\n", claims));
     Files.writeString(statefulSet, cut);
-    Finding refused = refused(output, change.next(), Set.of()).get(0);
+    Finding refused = findingsFor(output, change.next(), Set.of()).get(0);
     assertEquals(TransitionRules.STORAGE_SHRINK, refused.rule());
     assertEquals(cut.substring(0, claims).lines().count() + 1, refused.place().line());
   }
 
   @ParameterizedTest
   @ValueSource(strings = {"broker-pools-restart", "other-class"})
-  void aCommittedStatefulSetMayEndAtAnyLine(String name, @TempDir Path output) throws IOException {
+  void toleratesTruncatedStatefulSet(String name, @TempDir Path output) throws IOException {
     TransitionCase change = TransitionCase.of(name);
     List<Bundle> next = change.next();
     commit(output, change);
@@ -115,13 +116,13 @@ class TransitionsTest {
     String text = Files.readString(file);
     for (int end = text.indexOf('\n'); end >= 0; end = text.indexOf('\n', end + 1)) {
       Files.writeString(file, text.substring(0, end + 1));
-      refused(output, next, Set.of())
+      findingsFor(output, next, Set.of())
           .forEach(finding -> assertFalse(finding.message().isBlank()));
     }
   }
 
   @Test
-  void clustersOfWhichNothingIsCommittedAreNew(@TempDir Path output) throws IOException {
+  void treatsUncommittedClustersAsNew(@TempDir Path output) throws IOException {
     TransitionCase change = TransitionCase.of("becomes-an-environment");
     List<Bundle> after = change.next();
     Set<String> all = after.stream().map(Bundle::directory).collect(Collectors.toSet());
@@ -131,7 +132,7 @@ class TransitionsTest {
   }
 
   @Test
-  void aNewClusterNeedsItsSecrets(@TempDir Path output) throws IOException {
+  void listsSecretsRequiredByNewCluster(@TempDir Path output) throws IOException {
     List<Bundle> bundles = TransitionCase.of("users").committed();
     BundleChanges changes = Transitions.compare(
         CommittedBundles.of(output, "deploy"), bundles, Set.of(), new Findings());
@@ -142,7 +143,7 @@ class TransitionsTest {
   }
 
   @Test
-  void votersThatAreWrittenOtherwiseAreTheSame(@TempDir Path output) throws IOException {
+  void ignoresWhitespaceInVoterList(@TempDir Path output) throws IOException {
     TransitionCase change = TransitionCase.of("cluster-id");
     commit(output, change);
     Path configMap = output.resolve("kafka/kafka-configmap.yaml");
@@ -150,12 +151,11 @@ class TransitionsTest {
     String spaced = text.replaceAll("(?m)(quorum\\.voters=[^,\n]*),", "$1 , ");
     assertNotEquals(text, spaced);
     Files.writeString(configMap, spaced);
-    assertEquals(List.of(), refused(output, change.committed(), Set.of()));
+    assertEquals(List.of(), findingsFor(output, change.committed(), Set.of()));
   }
 
   @Test
-  void controllersThatLeaveAGrownClusterAreRemovedOnceTheirPodsAreGone(@TempDir Path output)
-      throws IOException {
+  void addsStepToRemoveControllersFromDynamicQuorum(@TempDir Path output) throws IOException {
     TransitionCase change = TransitionCase.of("grows-to-five");
     for (Bundle bundle : change.next()) {
       CaseFiles.replace(output.resolve(bundle.directory()), bundle.files());
@@ -181,12 +181,12 @@ class TransitionsTest {
   }
 
   @Test
-  void aQuorumKeepsItsMajority(@TempDir Path output) throws IOException {
+  void rejectsScaleDownThatLosesMajority(@TempDir Path output) throws IOException {
     TransitionCase change = TransitionCase.of("grows-to-three");
     for (Bundle bundle : change.next()) {
       CaseFiles.replace(output.resolve(bundle.directory()), bundle.files());
     }
-    Finding refused = refused(output, change.reverted(), Set.of("KK9505")).get(0);
+    Finding refused = findingsFor(output, change.reverted(), Set.of("KK9505")).get(0);
     assertEquals(TransitionRules.QUORUM_CHANGE, refused.rule());
     assertEquals(
         "keep at least 3 controllers; to continue anyway: -Dkafka-k3s.accept=KK9504",
@@ -195,8 +195,7 @@ class TransitionsTest {
 
   /** Deleting a PVC would lose its records, and deleting a Secret in use would break pods. */
   @Test
-  void whatLeavesABundleIsDeletedButForDataAndSecretsInUse(@TempDir Path output)
-      throws IOException {
+  void deleteCommandSkipsPvcsAndSecretsInUse(@TempDir Path output) throws IOException {
     TransitionCase change = TransitionCase.of("objects-removed");
     commit(output, change);
     String command = Transitions.compare(
@@ -217,7 +216,7 @@ class TransitionsTest {
 
   /** A stopped cluster is committed with zero replicas. */
   @Test
-  void aCommittedStatefulSetMayHaveNoPods(@TempDir Path output) throws IOException {
+  void toleratesCommittedStatefulSetWithZeroReplicas(@TempDir Path output) throws IOException {
     TransitionCase change = TransitionCase.of("grows-with-tls-at-once");
     commit(output, change);
     Path set = output.resolve("kafka/kafka-statefulset.yaml");
@@ -245,7 +244,8 @@ class TransitionsTest {
     }
   }
 
-  private static List<Finding> refused(Path output, List<Bundle> bundles, Set<String> accepted) {
+  private static List<Finding> findingsFor(
+      Path output, List<Bundle> bundles, Set<String> accepted) {
     Findings findings = new Findings();
     Transitions.compare(CommittedBundles.of(output, "deploy"), bundles, accepted, findings);
     return findings.sorted();

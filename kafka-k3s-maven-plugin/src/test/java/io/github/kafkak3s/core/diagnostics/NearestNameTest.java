@@ -39,14 +39,14 @@ class NearestNameTest {
     "b, a",
     "ab, a"
   })
-  void aSlipIsRecognised(String written, String meant) {
+  void suggestsNameForTypo(String written, String meant) {
     assertEquals(Optional.of(meant), NearestName.of(written, FIELDS));
     assertEquals("did you mean \"" + meant + "\"?", NearestName.hint(written, FIELDS));
   }
 
   @ParameterizedTest
   @CsvSource({"storage", "xyz", "knxx", "configuration", "''"})
-  void whatIsFarFromAllIsNotGuessed(String written) {
+  void suggestsNothingForDistantName(String written) {
     assertEquals(
         Optional.empty(), NearestName.of(written, List.of("metadata", "kind", "nodePools")));
     assertEquals("", NearestName.hint(written, List.of("metadata", "kind", "nodePools")));
@@ -68,20 +68,20 @@ class NearestNameTest {
     "broker, blocker, false",
     "krafka-brokre, kafka-broker, false"
   })
-  void aSimilarNameIsNoTypingError(String name, String other, boolean isTypo) {
+  void distinguishesTyposFromSimilarNames(String name, String other, boolean isTypo) {
     assertEquals(isTypo, NearestName.isTypo(name, other));
     assertEquals(isTypo, NearestName.isTypo(other, name));
   }
 
   @Test
-  void theFirstOfEqualsWinsAndTheNearestBeforeIt() {
+  void prefersNearestThenFirstCandidate() {
     assertEquals(Optional.of("topic-a"), NearestName.of("topic-x", List.of("topic-a", "topic-b")));
     assertEquals(Optional.of("topic-b"), NearestName.of("topic-bb", List.of("topic-a", "topic-b")));
     assertEquals(Optional.empty(), NearestName.of("anything", List.of()));
   }
 
   @Test
-  void noLocaleAndNoLengthMatters() {
+  void handlesTurkishLocaleAndHugeInput() {
     Locale before = Locale.getDefault();
     try {
       Locale.setDefault(Locale.forLanguageTag("tr-TR"));
@@ -94,7 +94,7 @@ class NearestNameTest {
 
   /** Compares with a recursive reference implementation of optimal string alignment distance. */
   @Property(tries = 500)
-  void whatIsFoundIsNearest(
+  void matchesReferenceImplementation(
       @ForAll @CharRange(from = 'a', to = 'c') @StringLength(min = 1, max = 6) String written,
       @ForAll List<@CharRange(from = 'a', to = 'c') @StringLength(min = 1, max = 6) String> names) {
     int best = Integer.MAX_VALUE;

@@ -9,7 +9,7 @@ import org.junit.jupiter.api.Test;
 
 class RuleTableTest {
   @Test
-  void theHeadOfAPageDeclaresItsRule() {
+  void parsesRuleFromFrontMatter() {
     RuleTable.Row row = RuleTable.read("KK9999-a-rule.md", """
         ---
         summary: 'when: it''s wrong'
@@ -39,7 +39,7 @@ class RuleTableTest {
   }
 
   @Test
-  void saysWhatIsWrongWithAHead() {
+  void rejectsInvalidFrontMatter() {
     Map<String, String> faults = Map.of(
         "# KK9999 a\n",
         "KK9999-a.md needs a head with summary, severity and impact",

@@ -26,7 +26,7 @@ class AddressesTest {
       Pattern.compile("^(.*)://\\[?([0-9a-zA-Z\\-%._:]*)\\]?:([0-9]+)");
 
   @Property(tries = 5000)
-  void takesTextsApartAsKafkasPatternsDo(
+  void parsesLikeKafkaRegularExpressions(
       @ForAll
           @Chars({'a', '1', ':', '/', '[', ']', '-', ' ', '\n', '\u2028', ','})
           @StringLength(max = 12)
@@ -51,7 +51,7 @@ class AddressesTest {
   }
 
   @Property
-  void votersPrintAndReadBack(
+  void votersRoundTrip(
       @ForAll List<Integer> ids,
       @ForAll @AlphaChars @NotEmpty String host,
       @ForAll @IntRange(max = 65535) int port) {
@@ -61,7 +61,7 @@ class AddressesTest {
   }
 
   @Test
-  void readsVotersWithBlanksAndBrackets() {
+  void parsesVotersWithSpacesAndBrackets() {
     assertEquals(
         Optional.of(List.of(new Voter(0, "kafka-0.kafka", 9093), new Voter(1, "::1", 9093))),
         Voter.parseAll(" 0@kafka-0.kafka:9093 , 1@[::1]:9093 "));
@@ -84,7 +84,7 @@ class AddressesTest {
         "99999999999@a:1",
         "0@a:-1"
       })
-  void refusesWhatKafkaRefusesOfVoters(String text) {
+  void rejectsMalformedVoters(String text) {
     assertEquals(Optional.empty(), Voter.parseAll(text));
   }
 
@@ -111,7 +111,7 @@ class AddressesTest {
         "A://h h:1",
         "A://h:99999999999"
       })
-  void refusesOtherListeners(String text) {
+  void rejectsMalformedListeners(String text) {
     assertEquals(Optional.empty(), ListenerAddress.parseAll(text));
   }
 }

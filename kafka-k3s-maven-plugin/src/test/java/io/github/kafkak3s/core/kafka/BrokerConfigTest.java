@@ -14,7 +14,7 @@ class BrokerConfigTest {
   }
 
   @Test
-  void hasTheDefaultsOfItsOwnRelease() {
+  void usesReleaseSpecificDefaults() {
     String option = "num.recovery.threads.per.data.dir";
     assertEquals(1, of("3.9.2", Map.of()).number(option));
     assertEquals(2, of("4.0.0", Map.of()).number(option));
@@ -24,7 +24,7 @@ class BrokerConfigTest {
   }
 
   @Test
-  void givesATopicWhatItDoesNotHaveItself() {
+  void topicFallsBackToBrokerValue() {
     BrokerConfig broker = of("4.3.1", Map.of("log.retention.bytes", "7"));
     assertEquals(7, broker.number(Map.of(), "retention.bytes"));
     assertEquals(9, broker.number(Map.of("retention.bytes", "9"), "retention.bytes"));
@@ -32,7 +32,7 @@ class BrokerConfigTest {
   }
 
   @Test
-  void takesTheFinestUnitOfRetention() {
+  void prefersMostPreciseRetentionProperty() {
     BrokerConfig broker =
         of("4.3.1", Map.of("log.retention.hours", "-1", "log.retention.minutes", "2"));
     assertEquals(120_000, broker.retentionMillis());

@@ -34,7 +34,7 @@ class ClientOptionsTest {
       "org.apache.kafka.common.security.scram.ScramLoginModule required username=\"shop\" password=\"a\\\"b\";");
 
   @Test
-  void librdkafkaHasOtherNamesAndNoLoginModule() {
+  void convertsScramConfigForLibrdkafka() {
     assertEquals("""
         {
           "bootstrap.servers": "kafka-bootstrap.kafka.svc.cluster.local:9095",
@@ -48,7 +48,7 @@ class ClientOptionsTest {
   }
 
   @Test
-  void librdkafkaTakesACertificateOfTheUser() {
+  void convertsClientCertificateForLibrdkafka() {
     assertEquals(
         """
         {
@@ -76,7 +76,7 @@ class ClientOptionsTest {
   }
 
   @Test
-  void librdkafkaGetsTokensByItself() {
+  void convertsOauthConfigForLibrdkafka() {
     assertEquals(
         """
         {
@@ -104,7 +104,7 @@ class ClientOptionsTest {
 
   /** Spring reads {@code ${env:X}} as the property {@code env} with the default X. */
   @Test
-  void springReadsTheSecretFromTheSameVariable() {
+  void convertsEnvironmentReferencesForSpring() {
     ClientOptions token = of(
         "sasl.jaas.config", "Module required clientSecret=" + SECRET + ";", "a", "$5 ${env:b-c}");
     Map<String, String> spring = PropertiesText.parse(token.spring()).toMap();
@@ -116,7 +116,7 @@ class ClientOptionsTest {
 
   /** OpenSSL cannot read the single-line PEM that a JAAS config holds. */
   @Test
-  void librdkafkaGetsTheProvidersAuthorityInLines() throws Exception {
+  void wrapsProviderCaForLibrdkafka() throws Exception {
     String pem = Identity.pem(Authority.ofTests(KeyKind.RSA).certificate())
         + Identity.pem(Authority.ofTests(KeyKind.EC).certificate());
     String json = of(
@@ -128,7 +128,7 @@ class ClientOptionsTest {
   }
 
   @Test
-  void springHasAnAddressOfItsOwn() {
+  void usesSpringKeyForBootstrapServers() {
     Map<String, String> spring = PropertiesText.parse(PASSWORD.spring()).toMap();
     assertEquals(PASSWORD.bootstrapServers(), spring.remove("spring.kafka.bootstrap-servers"));
     Map<String, String> others = new LinkedHashMap<>();

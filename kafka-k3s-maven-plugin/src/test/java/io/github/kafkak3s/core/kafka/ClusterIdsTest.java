@@ -24,12 +24,12 @@ class ClusterIdsTest {
     "ns, c73, '', AYDnebYkCfle1eUHqrxIAg",
     "ns, c1293, '', xkulfOZ5zsCEWzfKhRAvHA"
   })
-  void derivesTheSameIdForEver(String namespace, String name, String environment, String id) {
+  void derivesStableIds(String namespace, String name, String environment, String id) {
     assertEquals(id, ClusterIds.derive(namespace, name, environment));
   }
 
   @Property
-  void derivedIdsAreValidAndTellClustersApart(
+  void derivedIdsAreValidAndDistinct(
       @ForAll @AlphaChars String namespace,
       @ForAll @AlphaChars String name,
       @ForAll @AlphaChars String environment) {
@@ -44,7 +44,7 @@ class ClusterIdsTest {
   }
 
   @Test
-  void randomIdsAreNeitherReservedNorOptions() {
+  void randomIdsAvoidReservedValuesAndLeadingHyphen() {
     RandomGenerator unlucky = new RandomGenerator() {
       private int calls;
 
@@ -78,7 +78,7 @@ class ClusterIdsTest {
         "q3mBf0RzTkSVh7nXw2Ld+A",
         "6f1ed002-ab59-5beb-b3f5-7d3c1b1b1b1b"
       })
-  void refusesWhatIsNoUuid(String id) {
+  void rejectsMalformedIds(String id) {
     assertEquals(
         Optional.of("is not 16 bytes in base64url (22 characters, no padding)"),
         ClusterIds.problem(id));
@@ -86,19 +86,19 @@ class ClusterIdsTest {
 
   @ParameterizedTest
   @ValueSource(strings = {"q3mBf0RzTkSVh7nXw2LdYB", "q3mBf0RzTkSVh7nXw2LdYA=="})
-  void saysHowKafkaWritesAnIdWithMoreThanThe16Bytes(String id) {
+  void suggestsCanonicalFormOfId(String id) {
     assertEquals(
         Optional.of("is q3mBf0RzTkSVh7nXw2LdYA as Kafka writes it"), ClusterIds.problem(id));
   }
 
   @ParameterizedTest
   @ValueSource(strings = {"AAAAAAAAAAAAAAAAAAAAAA", "AAAAAAAAAAAAAAAAAAAAAQ"})
-  void refusesReservedIds(String id) {
+  void rejectsReservedIds(String id) {
     assertEquals(Optional.of("is reserved by Kafka"), ClusterIds.problem(id));
   }
 
   @Test
-  void refusesALeadingHyphen() {
+  void rejectsLeadingHyphen() {
     assertTrue(ClusterIds.problem("-3mBf0RzTkSVh7nXw2LdYA").orElseThrow().contains("hyphen"));
   }
 
@@ -110,12 +110,12 @@ class ClusterIdsTest {
         "MkU3OEVBNTcwNTJENDM2Qk",
         "oUl0u_8RQBym0t93b891HA"
       })
-  void refusesIdsThatEverybodyHas(String id) {
+  void rejectsWellKnownIds(String id) {
     assertTrue(ClusterIds.problem(id).orElseThrow().endsWith("would share it"));
   }
 
   @Test
-  void acceptsAnOrdinaryId() {
+  void acceptsValidId() {
     assertEquals(Optional.empty(), ClusterIds.problem("q3mBf0RzTkSVh7nXw2LdYA"));
   }
 }

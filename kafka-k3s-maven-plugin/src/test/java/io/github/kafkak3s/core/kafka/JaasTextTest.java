@@ -15,7 +15,7 @@ class JaasTextTest {
   }
 
   @Test
-  void sectionsHaveModulesWithOptions() {
+  void parsesSectionsModulesAndOptions() {
     JaasText text = JaasText.file(
             "/* who */ client.KafkaServer {\n a.B required // one\n user_a=\"x;y\" z=w; };")
         .orElseThrow();
@@ -26,7 +26,7 @@ class JaasTextTest {
   }
 
   @Test
-  void semicolonsAreMissingWhereTheyShouldStand() {
+  void reportsLineOfMissingSemicolon() {
     String last = "a semicolon after the last option";
     assertEquals(Optional.of(new Fault(2, last)), fault("A { a.B required\n c=\"d\"\n};"));
     assertEquals(Optional.of(new Fault(1, last)), fault("A { a.B required\n a.C required; };"));
@@ -43,7 +43,7 @@ class JaasTextTest {
   }
 
   @Test
-  void unknownPartMayBeAValueButNotMore() {
+  void allowsPlaceholderOnlyInQuotedValue() {
     JaasText text = JaasText.option("a.B required password=\"\0\";").orElseThrow();
     assertEquals(List.of("\0"), List.copyOf(modules(text).get(0).options().values()));
     assertEquals(Optional.empty(), JaasText.option("a.B required \0;"));

@@ -36,7 +36,7 @@ class KafkaImageTest {
     "kafka, other",
     "'', other"
   })
-  void goesByTheEndOfTheRepository(String repository, String image) {
+  void identifiesImageByRepositorySuffix(String repository, String image) {
     assertEquals(image, KafkaImage.of(repository).toString());
   }
 
@@ -63,7 +63,8 @@ class KafkaImageTest {
     "kafka-native, 4.1.0, 1000, 0, ash",
     "own/kafka, 4.1.0, '', 0, ''"
   })
-  void knowsWhatDiffersByTag(String repository, String tag, String user, int java, String shell) {
+  void resolvesUserJavaAndShellByTag(
+      String repository, String tag, String user, int java, String shell) {
     KafkaImage image = KafkaImage.of(repository);
     assertEquals(
         List.of(user, java, shell),
@@ -72,7 +73,7 @@ class KafkaImageTest {
 
   /** A misspelled key in images.txt would otherwise be ignored silently. */
   @Test
-  void readsEveryRowOfItsTable() throws IOException {
+  void everyKeyInImageTableIsUsed() throws IOException {
     String source =
         Files.readString(Path.of("src/main/java/io/github/kafkak3s/core/kafka/KafkaImage.java"));
     for (ImageBlock block : ImageBlock.read().values()) {
@@ -81,7 +82,7 @@ class KafkaImageTest {
   }
 
   @Test
-  void givesOnlyOptionsThatAReleaseHas() {
+  void omitsDefaultsUnknownToRelease() {
     String option = "share.coordinator.state.topic.min.isr";
     OptionCatalogue old = OptionCatalogue.of(KafkaReleases.all().get(0));
     assertEquals("1", APACHE.defaultOptions(OptionCatalogue.of(RELEASE)).get(option));
@@ -89,7 +90,7 @@ class KafkaImageTest {
   }
 
   @Test
-  void clustersOfKafkaYamlTakeTwoImages() {
+  void supportsOnlyApacheAndCpKafkaImages() {
     assertEquals(Optional.of(APACHE), KafkaImage.ofCluster("harbor.lan/hub/apache/kafka"));
     assertEquals(Optional.of(CONFLUENT), KafkaImage.ofCluster("confluentinc/cp-kafka"));
     for (String other :
@@ -99,7 +100,7 @@ class KafkaImageTest {
   }
 
   @Test
-  void knowsWhereTheToolsAre() {
+  void resolvesToolPaths() {
     assertEquals("/opt/kafka/bin/kafka-storage.sh", APACHE.tool("kafka-storage"));
     assertEquals("/usr/bin/kafka-storage", CONFLUENT.tool("kafka-storage"));
   }
@@ -113,24 +114,26 @@ class KafkaImageTest {
     "8.2.1, 4.2",
     "8.3.0, 4.3"
   })
-  void readsConfluentsNumbers(String tag, String line) {
+  void mapsConfluentTagToKafkaVersion(String tag, String line) {
     assertEquals(Optional.of(line), CONFLUENT.kafkaLine(tag));
   }
 
   @ParameterizedTest
   @CsvSource({"latest", "latest-ubi9", "9.7.0", "8", "8.10.0", "''"})
-  void doesNotGuess(String tag) {
+  void returnsNoVersionForUnknownTag(String tag) {
     assertEquals(Optional.empty(), CONFLUENT.kafkaLine(tag));
   }
 
   @Test
-  void saysWhyATagDoesNotFit() {
+  void reportsTagVersionMismatch() {
     assertEquals(
-        Optional.of("cp-kafka 8.0.2 is Kafka 4.0, not 4.1.2"), CONFLUENT.misfit("8.0.2", RELEASE));
+        Optional.of("cp-kafka 8.0.2 is Kafka 4.0, not 4.1.2"),
+        CONFLUENT.versionMismatch("8.0.2", RELEASE));
     assertEquals(
-        Optional.of("kafka 4.3.1 is Kafka 4.3, not 4.1.2"), APACHE.misfit("4.3.1", RELEASE));
-    assertEquals(Optional.empty(), CONFLUENT.misfit("8.1.0", RELEASE));
-    assertEquals(Optional.empty(), APACHE.misfit("4.1.2-internal", RELEASE));
-    assertEquals(Optional.empty(), CONFLUENT.misfit("latest", RELEASE));
+        Optional.of("kafka 4.3.1 is Kafka 4.3, not 4.1.2"),
+        APACHE.versionMismatch("4.3.1", RELEASE));
+    assertEquals(Optional.empty(), CONFLUENT.versionMismatch("8.1.0", RELEASE));
+    assertEquals(Optional.empty(), APACHE.versionMismatch("4.1.2-internal", RELEASE));
+    assertEquals(Optional.empty(), CONFLUENT.versionMismatch("latest", RELEASE));
   }
 }

@@ -25,14 +25,14 @@ class KafkaReleasesTest {
   }
 
   @Test
-  void isSortedWithoutDoubles() {
+  void releasesAreSortedAndDistinct() {
     List<KafkaRelease> shuffled = new ArrayList<>(KafkaReleases.all());
     Collections.reverse(shuffled);
     assertEquals(KafkaReleases.all(), shuffled.stream().distinct().sorted().toList());
   }
 
   @Test
-  void findsByTheFullVersionOnly() {
+  void findRequiresFullVersion() {
     assertEquals("4.3-IV0", KafkaReleases.find("4.3.1").orElseThrow().metadataVersion());
     assertEquals(Optional.empty(), KafkaReleases.find("4.3"));
     assertEquals(Optional.empty(), KafkaReleases.find(""));
@@ -40,7 +40,7 @@ class KafkaReleasesTest {
 
   @ParameterizedTest
   @CsvSource({"4.3.99, 4.3", "4.4.99, 4.4", "3.9.17, 3.9"})
-  void takesALaterPatchReleaseForTheLastOneKnownOfItsLine(String version, String line) {
+  void newerPatchUsesLatestKnownCatalogue(String version, String line) {
     KafkaRelease release = KafkaReleases.find(version).orElseThrow();
     assertEquals(version, release.version());
     assertEquals(last(line).version(), release.catalogue());
@@ -52,7 +52,7 @@ class KafkaReleasesTest {
   @ValueSource(
       strings = {"4.99.0", "99.0.0", "3.8.1", "4.3.x", "4.3.01", "4.3.9.1", "4.3.20261120", "4.30.1"
       })
-  void knowsNoReleaseOfAnotherLine(String version) {
+  void findsNothingForUnknownOrMalformedVersion(String version) {
     assertEquals(Optional.empty(), KafkaReleases.find(version));
   }
 
@@ -68,12 +68,12 @@ class KafkaReleasesTest {
     "latest, ''",
     "'', ''"
   })
-  void proposesTheNearest(String version, String line) {
+  void suggestsNearestRelease(String version, String line) {
     assertEquals(last(line), KafkaReleases.nearest(version));
   }
 
   @Test
-  void namesWhatIsSupported() {
+  void listsSupportedReleaseRanges() {
     List<String> first = KafkaReleases.all().stream()
         .filter(release -> release.version().endsWith(".0"))
         .map(release -> last(release.line()).equals(release)
@@ -84,7 +84,7 @@ class KafkaReleasesTest {
   }
 
   @Test
-  void ordersByNumber() {
+  void comparesVersionsNumerically() {
     KafkaRelease ten = new KafkaRelease("4.10.0", "4.10.0", "4.10-IV0");
     assertEquals(1, Integer.signum(ten.compareTo(KafkaReleases.find("4.4.0").orElseThrow())));
     assertEquals("4.10", ten.line());

@@ -23,7 +23,7 @@ class OptionCatalogueTest {
   }
 
   @Test
-  void everyReleaseHasItsOptions() {
+  void everyReleaseHasSortedCatalogue() {
     for (KafkaRelease release : KafkaReleases.all()) {
       OptionCatalogue catalogue = OptionCatalogue.of(release);
       assertTrue(catalogue.names(BROKER).size() > 300, release.version());
@@ -61,7 +61,7 @@ class OptionCatalogueTest {
   }
 
   @Test
-  void holdsWhatKafkaDefines() {
+  void exposesTypeDefaultAndBrokerName() {
     KafkaOption option = of("4.3.1").broker("min.insync.replicas").orElseThrow();
     assertEquals(Type.INT, option.type());
     assertEquals(Optional.of("1"), option.defaultValue());
@@ -95,7 +95,7 @@ class OptionCatalogueTest {
         "authorizer.class.name | `` | ``",
         "principal.builder.class | `` | `the name of a class is missing (CLASS)`"
       })
-  void saysWhyAValueIsRefused(String name, String value, String problem) {
+  void explainsInvalidValues(String name, String value, String problem) {
     KafkaOption option = of("4.3.1").broker(name).orElseThrow();
     assertEquals(problem, option.problem(value).orElse(""));
   }
@@ -114,24 +114,24 @@ class OptionCatalogueTest {
         "num.partitions | ${file:/p:key}",
         "principal.builder.class | com.example.Builder"
       })
-  void acceptsWhatKafkaAccepts(String name, String value) {
+  void acceptsValidValues(String name, String value) {
     assertEquals(Optional.empty(), of("4.3.1").broker(name).orElseThrow().problem(value));
   }
 
   @Test
-  void aPlainVariableIsNoReference() {
+  void rejectsVariableWithoutProvider() {
     assertTrue(of("4.3.1").broker("node.id").orElseThrow().problem("${NODE_ID}").isPresent());
   }
 
   @Test
-  void quotesWithoutControlCharactersAndNeverAtLength() {
+  void sanitizesAndTruncatesQuotedValues() {
     KafkaOption option = of("4.3.1").broker("node.id").orElseThrow();
     String problem = option.problem("a\n\u001b" + "x".repeat(100_000)).orElseThrow();
     assertTrue(problem.startsWith("\"a??xxx") && problem.length() < 100, problem);
   }
 
   @Test
-  void judgesByTheRelease() {
+  void validatesPerRelease() {
     String empty = "a,,b";
     assertEquals(Optional.empty(), of("4.1.2").broker("log.dirs").orElseThrow().problem(empty));
     assertTrue(of("4.2.2").broker("log.dirs").orElseThrow().problem(empty).isPresent());
@@ -142,7 +142,7 @@ class OptionCatalogueTest {
   }
 
   @Test
-  void judgesGroupsAndTopics() {
+  void validatesGroupAndTopicProperties() {
     KafkaOption reset = of("4.3.1").option(GROUP, "share.auto.offset.reset").orElseThrow();
     assertEquals(Optional.empty(), reset.problem("by_duration:PT1H"));
     assertTrue(reset.problem("by_duration:-PT1H").isPresent());
@@ -197,7 +197,7 @@ class OptionCatalogueTest {
         "4.3.1 | listener.name.client | UNKNOWN | the name of an option is missing after the name of the listener | write listener.name.<listener>.<option>",
         "4.3.1 | listener.name.client.acme.key | OUTSIDE | `` | ``"
       })
-  void saysWhatBecameOfANodesOption(
+  void classifiesBrokerProperties(
       String version, String name, Status status, String message, String help) {
     OptionStatus found = of(version).status(BROKER, name, Map.of());
     assertEquals(status, found.status());
@@ -219,21 +219,21 @@ class OptionCatalogueTest {
         "retention.mss | UNKNOWN | Kafka 4.3.1 does not know the option retention.mss | `did you mean \"retention.ms\"?`",
         "message.format.version | REMOVED | message.format.version was removed in Kafka 4.0.0 | remove it: records are always written in the newest format"
       })
-  void saysWhatBecameOfATopicsOption(String name, Status status, String message, String help) {
+  void classifiesTopicProperties(String name, Status status, String message, String help) {
     OptionStatus found = of("4.3.1").status(TOPIC, name, Map.of());
     assertEquals(
         List.of(status, message, help), List.of(found.status(), found.message(), found.help()));
   }
 
   @Test
-  void judgesAListenersValueByTheOption() {
+  void validatesPerListenerValues() {
     OptionStatus found =
         of("4.3.1").status(BROKER, "listener.name.client.ssl.client.auth", Map.of());
     assertTrue(found.option().orElseThrow().problem("maybe").isPresent());
   }
 
   @Test
-  void acceptsWhatAPlugInMayRead() {
+  void acceptsPropertiesOfThirdPartyPlugins() {
     Map<String, String> file = Map.of("metric.reporters", "com.example.Reporter");
     Map<String, String> ownOnly =
         Map.of("metric.reporters", "org.apache.kafka.common.metrics.JmxReporter");
@@ -271,7 +271,7 @@ class OptionCatalogueTest {
     "${a:b, false",
     "$, false"
   })
-  void findsReferencesToProviders(String value, boolean isThere) {
+  void detectsConfigProviderReferences(String value, boolean isThere) {
     assertEquals(isThere, ProviderReference.isIn(value));
   }
 }

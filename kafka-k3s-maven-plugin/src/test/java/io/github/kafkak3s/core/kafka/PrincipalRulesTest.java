@@ -34,7 +34,7 @@ class PrincipalRulesTest {
   /** Compares with Kafka's own SslPrincipalMapper. */
   @ParameterizedTest
   @MethodSource("rules")
-  void namesAreThoseThatKafkaMakes(String rules) {
+  void mapsSubjectsLikeKafka(String rules) {
     SslPrincipalMapper kafka = SslPrincipalMapper.fromRules(rules);
     for (String subject : SUBJECTS) {
       assertEquals(
@@ -54,7 +54,7 @@ class PrincipalRulesTest {
 
   @ParameterizedTest
   @MethodSource("rules")
-  void subjectsAreOnesThatKafkaTakesForTheName(String rules) {
+  void derivedSubjectsMapBackInKafka(String rules) {
     SslPrincipalMapper kafka = SslPrincipalMapper.fromRules(rules);
     Optional<X500Principal> subject = new PrincipalRules(rules).subjectOf("kafka");
     subject.ifPresent(
@@ -66,7 +66,7 @@ class PrincipalRulesTest {
   }
 
   @Test
-  void subjectIsFoundForANameThatRulesMake() {
+  void derivesSubjectForPrincipalName() {
     assertEquals("CN=kafka", subjectOf("RULE:^CN=([^,]+).*$/$1/", "kafka"));
     assertEquals(
         "CN=kafka,OU=ServiceUsers", subjectOf("RULE:^CN=(.*?),OU=ServiceUsers.*$/$1/", "kafka"));
@@ -82,14 +82,14 @@ class PrincipalRulesTest {
   }
 
   @Test
-  void someSubjectIsFoundWhereNoneHasTheName() {
+  void fallsBackToAnyMatchingSubject() {
     PrincipalRules rules = new PrincipalRules("RULE:^CN=(.*?)$/$1/U");
     assertEquals("CN=kafka", rules.subjectWith("kafka").orElseThrow().getName());
   }
 
   /** A pattern with catastrophic backtracking is aborted and treated as not matching. */
   @Test
-  void patternWithoutAnEndEnds() {
+  void abortsCatastrophicBacktracking() {
     PrincipalRules rules = new PrincipalRules("RULE:^CN=(([a-z]+)*)*!$/$1/");
     X500Principal subject = new X500Principal("CN=" + "a".repeat(60));
     assertEquals(Optional.empty(), rules.name(subject));

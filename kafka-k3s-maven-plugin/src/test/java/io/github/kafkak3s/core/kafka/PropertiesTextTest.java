@@ -28,7 +28,7 @@ class PropertiesTextTest {
   }
 
   @Property
-  void whatIsWrittenIsReadByJavaAndByUs(@ForAll Map<String, String> options) throws IOException {
+  void writtenPropertiesRoundTrip(@ForAll Map<String, String> options) throws IOException {
     String text = PropertiesText.write(options);
     assertEquals(options, javasView(text));
     assertEquals(options, PropertiesText.parse(text).toMap());
@@ -48,7 +48,7 @@ class PropertiesTextTest {
   }
 
   @Property(tries = 5000)
-  void readsWhatJavaReads(@ForAll("nastyText") String text) throws IOException {
+  void parsesLikeJavaProperties(@ForAll("nastyText") String text) throws IOException {
     PropertiesText ours = PropertiesText.parse(text);
     Map<String, String> javas;
     try {
@@ -60,7 +60,7 @@ class PropertiesTextTest {
   }
 
   @Test
-  void keepsTheLinesOfKeys() {
+  void recordsLineNumbers() {
     PropertiesText text = PropertiesText.parse("""
             # comment
             a=1
@@ -84,7 +84,7 @@ class PropertiesTextTest {
   }
 
   @Test
-  void countsEveryKindOfLineEndOnce() {
+  void handlesMixedLineEndings() {
     List<PropertiesText.Entry> entries =
         PropertiesText.parse("a=1\r\nb=2\rc=3\n\nd=4").entries();
     assertEquals(
@@ -92,19 +92,19 @@ class PropertiesTextTest {
   }
 
   @Test
-  void readsWhatStandsBeforeABrokenEscape() {
+  void keepsEntriesBeforeMalformedEscape() {
     PropertiesText text = PropertiesText.parse("a=1\nb=\\u12\n");
     assertEquals(Map.of("a", "1"), text.toMap());
   }
 
   @Test
-  void showsWhatKafkaMakesOfLettersOutsideAscii() {
+  void decodesNonAsciiAsLatin1() {
     assertEquals(Map.of("a", "Ã©"), PropertiesText.parse("a=é").toMap());
     assertEquals("a=\\u00E9\n", PropertiesText.write(Map.of("a", "é")));
   }
 
   @Test
-  void writesPlainOptionsPlainly() {
+  void escapesOnlyWhenNecessary() {
     Map<String, String> options = new LinkedHashMap<>();
     options.put("listeners", "CLIENT://:9092,CONTROLLER://:9093");
     options.put("sasl.jaas.config", "Module required username=\"a\";");

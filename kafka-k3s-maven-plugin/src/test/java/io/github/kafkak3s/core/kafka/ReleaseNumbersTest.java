@@ -26,7 +26,7 @@ class ReleaseNumbersTest {
       Pattern.compile("\"[3-9]\\.(?:[0-9]+(?:\\.[0-9]+|-IV[0-9]+)?)?\"|KafkaReleases\\.\\w+\\(\"");
 
   @Test
-  void otherPackagesAskForAThreshold() throws IOException {
+  void otherPackagesUseThresholds() throws IOException {
     List<String> found = new ArrayList<>();
     try (Stream<Path> files = Files.walk(MAIN)) {
       for (Path file : files.filter(Files::isRegularFile).toList()) {
@@ -49,12 +49,12 @@ class ReleaseNumbersTest {
         "release.version().startsWith(\"3.\")",
         "MetadataVersions.compare(version, \"4.1-IV1\")"
       })
-  void findsTheWaysToCompare(String line) {
+  void detectsVersionComparisons(String line) {
     assertTrue(hasRelease(line));
   }
 
   @Test
-  void allowsMessages() {
+  void allowsVersionsInMessages() {
     assertFalse(hasRelease("\"upgrade to Kafka 4.1 or later\""));
   }
 

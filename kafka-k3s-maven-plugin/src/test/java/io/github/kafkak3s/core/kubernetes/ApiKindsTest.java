@@ -17,8 +17,9 @@ class ApiKindsTest {
     "apps, StatefullSet, apps/v1, StatefulSet",
     "policy, PodDisruptionBugdet, policy/v1, PodDisruptionBudget",
   })
-  void namesWhatWasMeant(String group, String kind, String apiVersion, String meant) {
-    assertEquals(Optional.of(new ApiKinds.Served(apiVersion, meant)), ApiKinds.meant(group, kind));
+  void suggestsIntendedKind(String group, String kind, String apiVersion, String meant) {
+    assertEquals(
+        Optional.of(new ApiKinds.Served(apiVersion, meant)), ApiKinds.suggest(group, kind));
   }
 
   @ParameterizedTest
@@ -35,7 +36,7 @@ class ApiKindsTest {
     "apps, SomethingOfTomorrow",
     "resource.k8s.io, ResourceClaim",
   })
-  void leavesAloneWhatIsOrMayBe(String group, String kind) {
-    assertEquals(Optional.empty(), ApiKinds.meant(group, kind));
+  void suggestsNothingForValidOrCustomKinds(String group, String kind) {
+    assertEquals(Optional.empty(), ApiKinds.suggest(group, kind));
   }
 }

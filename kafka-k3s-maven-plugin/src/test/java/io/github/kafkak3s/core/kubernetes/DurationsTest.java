@@ -17,13 +17,13 @@ class DurationsTest {
     "0s, 0s",
     "1h0m0s, 1h0m0s"
   })
-  void writesAsGoDoes(String text, String canonical) {
+  void formatsLikeGo(String text, String canonical) {
     assertEquals(Optional.of(canonical), Durations.canonical(text));
   }
 
   @ParameterizedTest
   @ValueSource(strings = {"", "1", "h", "1d", "1m1h", "1.5h", "-1h", "99999999999h", "1h 2m"})
-  void leavesOthersAlone(String text) {
+  void returnsEmptyForUnsupportedFormats(String text) {
     assertEquals(Optional.empty(), Durations.canonical(text));
   }
 }

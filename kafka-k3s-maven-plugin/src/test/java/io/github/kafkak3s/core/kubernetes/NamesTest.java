@@ -35,7 +35,7 @@ class NamesTest {
     "port, kafka_client, false",
     "port, a--b, false"
   })
-  void checksTheSyntax(String what, String text, boolean isRight) {
+  void validatesNameSyntax(String what, String text, boolean isRight) {
     Function<String, Optional<String>> check = switch (what) {
       case "label" -> Names::dnsLabel;
       case "subdomain" -> Names::dnsSubdomain;

@@ -46,7 +46,7 @@ class QuantityTest {
     ".5, 500m",
     "1500, 1500"
   })
-  void canonicalFormIsTheOneThatKubernetesWrites(String text, String canonical) {
+  void canonicalFormMatchesKubernetes(String text, String canonical) {
     assertEquals(canonical, Quantity.of(text).canonical());
   }
 
@@ -55,7 +55,7 @@ class QuantityTest {
       strings = {
         "", "Gi", "1 Gi", "1GiB", "10GB", "1gi", "-1", "1e", "1.2.3", "0x10", "1_000", "ten"
       })
-  void whatKubernetesRefusesIsNoQuantity(String text) {
+  void rejectsInvalidQuantities(String text) {
     assertTrue(Quantity.parse(text).isEmpty());
   }
 

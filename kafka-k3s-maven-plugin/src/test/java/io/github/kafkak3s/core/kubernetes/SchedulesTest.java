@@ -18,7 +18,7 @@ class SchedulesTest {
         "@every 1h",
         "1-10/3 * * * *"
       })
-  void acceptsWhatKubernetesAccepts(String text) {
+  void acceptsValidSchedules(String text) {
     assertTrue(Schedules.isSchedule(text));
   }
 
@@ -39,7 +39,7 @@ class SchedulesTest {
         "@often",
         "1,, * * * *"
       })
-  void refusesWhatKubernetesRefuses(String text) {
+  void rejectsInvalidSchedules(String text) {
     assertFalse(Schedules.isSchedule(text));
   }
 }

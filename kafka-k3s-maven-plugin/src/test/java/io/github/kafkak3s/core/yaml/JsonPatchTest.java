@@ -70,7 +70,8 @@ class JsonPatchTest {
         "{'': {'': 1}}      | {op: replace, path: //, value: 2}            | {'': {'': 2}}",
         "{'0': a}           | {op: remove, path: /0}                       | {}",
       })
-  void applies(String document, String operation, String expected) throws JsonPatch.Failure {
+  void appliesValidOperations(String document, String operation, String expected)
+      throws JsonPatch.Failure {
     assertEquals(tree(expected), YamlTrees.of(JsonPatch.apply(node(document), node(operation))));
   }
 
@@ -107,14 +108,14 @@ class JsonPatchTest {
         "{a: {b: 1}} | {op: test, path: /a, value: {b: 1, c: 1}} | the test fails: /a is a map, not a map",
         "{a: 0}      | {op: test, path: /a, value: false}        | the test fails: /a is 0, not false",
       })
-  void refuses(String document, String operation, String reason) {
+  void rejectsInvalidOperations(String document, String operation, String reason) {
     JsonPatch.Failure failure = assertThrows(
         JsonPatch.Failure.class, () -> JsonPatch.apply(node(document), node(operation)));
     assertTrue(failure.getMessage().contains(reason), failure.getMessage());
   }
 
   @Test
-  void whatIsNotPatchedKeepsItsPlace() throws JsonPatch.Failure {
+  void unpatchedNodesKeepSourceLocation() throws JsonPatch.Failure {
     YamlNode patched = JsonPatch.apply(
         node("a: 1\nb:\n  - x\n  - y\n"), node("{op: add, path: /b/0, value: new}"));
     assertEquals(4, patched.at("b", "2").line());
@@ -122,7 +123,7 @@ class JsonPatchTest {
   }
 
   @Test
-  void copiesThatDoubleADocumentEndBeforeTheyFillTheMemory() {
+  void limitsSizeOfRepeatedCopies() {
     JsonPatch.Failure failure = assertThrows(JsonPatch.Failure.class, () -> {
       YamlNode document = node("{a: 1}");
       for (int i = 0; i < 64; i++) {
@@ -133,7 +134,7 @@ class JsonPatchTest {
   }
 
   @Test
-  void copiesDoNotNestWithoutBound() {
+  void limitsDepthOfRepeatedCopies() {
     assertThrows(JsonPatch.Failure.class, () -> {
       YamlNode document = node("{a: 1}");
       for (int i = 0; i < 1_000; i++) {
@@ -144,7 +145,7 @@ class JsonPatchTest {
 
   /** Any pointer must either apply or fail with a descriptive message. */
   @Property
-  void noPointerMakesItThrowAnythingElse(
+  void arbitraryPointersThrowOnlyFailure(
       @ForAll("kinds") String kind,
       @ForAll("pointers") String path,
       @ForAll("pointers") String from) {

@@ -40,14 +40,14 @@ class KustomizeReadsTest {
   private Path directory;
 
   @Test
-  void everyTextStaysThatText() throws Exception {
+  void stringsRoundTripThroughKustomize() throws Exception {
     Map<String, Object> expected = configMap();
     write("configmap.yaml", YamlWriter.write(expected));
     assertEquals(normal(expected), normal(kustomized()));
   }
 
   @Test
-  void carriageReturnsOfACheckoutChangeNothing() throws Exception {
+  void stringsSurviveCrlfCheckout() throws Exception {
     Map<String, Object> expected = configMap();
     write("configmap.yaml", YamlWriter.write(expected).replace("\n", "\r\n"));
     assertEquals(normal(expected), normal(kustomized()));

@@ -11,7 +11,7 @@ class MergeConflictsTest {
       "a: 1\n<<<<<<< HEAD\nb: 2\n=======\nb: 3\nc: 4\n>>>>>>> other\nd: 5\n";
 
   @Test
-  void eachSideKeepsItsLinesWhereTheyStand() {
+  void sidesPreserveLineNumbers() {
     assertEquals(OptionalInt.of(2), MergeConflicts.firstLine(CONFLICT));
     assertEquals(
         List.of("a: 1\n\nb: 2\n\n\n\n\nd: 5\n", "a: 1\n\n\n\nb: 3\nc: 4\n\nd: 5\n"),
@@ -19,7 +19,7 @@ class MergeConflictsTest {
   }
 
   @Test
-  void whatBothComeFromBelongsToNeither() {
+  void omitsMergeBaseFromBothSides() {
     String text = CONFLICT.replace("=======", "||||||| base\nb: 1\n=======");
     assertEquals(
         List.of("a: 1\n\nb: 2\n\n\n\n\n\n\nd: 5\n", "a: 1\n\n\n\n\n\nb: 3\nc: 4\n\nd: 5\n"),
@@ -27,7 +27,7 @@ class MergeConflictsTest {
   }
 
   @Test
-  void aLineOfAScriptGoesOnAfterTheConflict() {
+  void preservesShellLineContinuations() {
     String text = "  run \\\n<<<<<<< HEAD\n    --b=2\n=======\n    --b=3\n>>>>>>> other\n";
     assertEquals(
         List.of("  run \\\n  \\\n    --b=2\n\n\n\n", "  run \\\n  \\\n  \\\n  \\\n    --b=3\n\n"),
@@ -35,7 +35,7 @@ class MergeConflictsTest {
   }
 
   @Test
-  void textWithoutAWholeConflictStaysWhatItIs() {
+  void returnsTextUnchangedWithoutCompleteConflict() {
     for (String text : List.of("a: 1\n", "a: |\n  <<<<<<< HEAD\n", "<<<<<<< HEAD\na: 1\n")) {
       assertEquals(List.of(text), MergeConflicts.sides(text));
     }

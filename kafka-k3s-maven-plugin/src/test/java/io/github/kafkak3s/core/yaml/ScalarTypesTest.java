@@ -12,7 +12,7 @@ class ScalarTypesTest {
     YamlNode root = YamlReader.readAll(
             "a.yaml", "v: " + yaml + "\n", YamlLimits.MANIFESTS, new Findings())
         .get(0);
-    return ScalarTypes.retyped((YamlScalar) root.at("v")).orElse("");
+    return ScalarTypes.implicitType((YamlScalar) root.at("v")).orElse("");
   }
 
   @ParameterizedTest
@@ -39,7 +39,7 @@ class ScalarTypesTest {
     "2026-11-24, a date",
     "2026-11-24T10:00:00Z, a date"
   })
-  void tellsWhatAReaderMakesOfIt(String text, String type) {
+  void detectsImplicitTypes(String text, String type) {
     assertEquals(type, retyped(text));
   }
 
@@ -70,7 +70,7 @@ class ScalarTypesTest {
         "-1-2",
         "yesterday"
       })
-  void leavesTextsAlone(String text) {
+  void reportsNoTypeForStrings(String text) {
     assertEquals("", retyped(text));
   }
 }

@@ -61,7 +61,7 @@ class YamlReaderTest {
       """;
 
   @Test
-  void everyValueKnowsItsPlaceAndPointer() {
+  void recordsLocationAndPointerOfEveryValue() {
     YamlMap root = map(SEED);
     assertPlace(4, 1, "/spec", entry(root, "spec").keyPlace());
     YamlMap spec = (YamlMap) root.get("spec").orElseThrow();
@@ -89,19 +89,19 @@ class YamlReaderTest {
   }
 
   @Test
-  void pointersEscapeAndColumnsCountCodePoints() {
+  void escapesPointersAndCountsColumnsInCodePoints() {
     YamlMap root = map("\"a/b~c\": {\uD83D\uDE00: x}\n");
     assertPlace(
         1, 14, "/a~1b~0c/\uD83D\uDE00", at(root, "a/b~c", "\uD83D\uDE00").place());
   }
 
   @Test
-  void placesCountLinesWithCarriageReturnsOnce() {
+  void countsCrlfAsOneLineBreak() {
     assertPlace(3, 4, "/c", map("a: 1\r\n\r\nc: 2\r\n").get("c").orElseThrow().place());
   }
 
   @Test
-  void mergeKeysGiveWayToTheMapsOwnKeysAndToEarlierOnes() {
+  void explicitAndEarlierKeysOverrideMergedKeys() {
     YamlMap root = map("""
             one: &one {a: 1, b: 1}
             two: &two {b: 2, c: 2}
@@ -113,7 +113,7 @@ class YamlReaderTest {
   }
 
   @Test
-  void scalarsOfAValueComeInTheOrderOfTheText() {
+  void listsScalarsInDocumentOrder() {
     YamlNode root = map("a: {b: [1, {c: x}], d: &d [y]}\ne: *d\nf: ~\n");
     assertEquals(List.of("1", "x", "y", "y", "~"), texts(root.scalarsAt()));
     assertEquals(List.of("1", "x"), texts(root.scalarsAt("a", "b")));
@@ -126,7 +126,7 @@ class YamlReaderTest {
   }
 
   @Test
-  void scalarsKeepTheirTextAndWhetherTheyArePlain() {
+  void preservesScalarTextAndStyle() {
     YamlMap root =
         map("a: 4.10\nb: '4.10'\nc: !!str 4.10\nd: !!int '7'\ne: ~\nf: ''\ng:\nh: |\n  null\n");
     List<String> plain = new ArrayList<>();
@@ -178,9 +178,9 @@ class YamlReaderTest {
         "a: \"\\\\ud800\"              | 1:4 | an escape in this text is half a surrogate pair",
         "a: \"\\\\ud83dx\\\\ude00\"      | 1:4 | an escape in this text is half a surrogate pair",
       })
-  void faultsHaveAPlace(String text, String place, String message) {
+  void reportsLocationOfSyntaxErrors(String text, String place, String message) {
     String unescaped = text.replace("\\n", "\n").replace("\\t", "\t").replace("\\\\", "\\");
-    Finding finding = onlyFault(unescaped);
+    Finding finding = onlyError(unescaped);
     assertEquals("KK0001", finding.rule().id());
     assertEquals("f:" + place, finding.place().toString());
     String expected = message.replace("\\t", "\\t");
@@ -205,32 +205,32 @@ class YamlReaderTest {
   }
 
   @Test
-  void aSurrogatePairInEscapesIsACharacter() {
+  void decodesEscapedSurrogatePair() {
     assertEquals("{a=\uD83D\uDE00}", shape(map("a: \"\\ud83d\\ude00\"\n")).toString());
   }
 
   @ParameterizedTest
   @ValueSource(strings = {"", "\n", "# only a comment\n", "---\n", "~\n", "---\n...\n"})
-  void aTextWithoutContentIsEmpty(String text) {
-    assertEquals("the file is empty", onlyFault(text).message());
+  void reportsEmptyFile(String text) {
+    assertEquals("the file is empty", onlyError(text).message());
   }
 
   @Test
-  void charactersThatYamlForbidsAreNamedAndLocated() {
+  void reportsForbiddenCharactersWithLocation() {
     for (String character : List.of("\0", "\u0007", "\u001B", "\uFFFE", "\u0080")) {
-      Finding finding = onlyFault("a: 1\nb: \uD83D\uDE00x" + character + "y\n");
+      Finding finding = onlyError("a: 1\nb: \uD83D\uDE00x" + character + "y\n");
       assertEquals("f:2:6", finding.place().toString());
       assertEquals(
           "the character U+%04X is not allowed in YAML".formatted((int) character.charAt(0)),
           finding.message());
     }
     // Also check a character beyond the parser's first buffer.
-    Finding far = onlyFault("a: 1\n".replace("1", "x".repeat(2_000)) + "b: \0\n");
+    Finding far = onlyError("a: 1\n".replace("1", "x".repeat(2_000)) + "b: \0\n");
     assertEquals("f:2:4", far.place().toString());
   }
 
   @Test
-  void expansionIsBounded() {
+  void limitsAliasExpansion() {
     StringBuilder bomb = new StringBuilder("a0: &a0 [x, x, x, x, x, x, x, x, x]\n");
     for (int i = 1; i < 60; i++) {
       String items = ("*a" + (i - 1) + ", ").repeat(9);
@@ -242,18 +242,18 @@ class YamlReaderTest {
           .append(items)
           .append("]\n");
     }
-    assertFault("f:6:15", "more than 200000 values", bomb.toString());
+    assertError("f:6:15", "more than 200000 values", bomb.toString());
 
     StringBuilder merges = new StringBuilder("m0: &m0 {a: 1}\n");
     for (int i = 1; i < 60; i++) {
       String own = ", k" + i + ": *m" + (i - 1) + ", j" + i + ": *m" + (i - 1);
       merges.append("m" + i + ": &m" + i + " {<<: *m" + (i - 1) + own + "}\n");
     }
-    Finding finding = onlyFault(merges.toString());
+    Finding finding = onlyError(merges.toString());
     assertTrue(finding.message().startsWith("more than 200000 values"), finding.message());
 
-    assertFault("f:200000:3", "more than 200000 values", "- a\n".repeat(300_000));
-    finding = onlyFault("{" + manyKeys(100_001) + "}");
+    assertError("f:200000:3", "more than 200000 values", "- a\n".repeat(300_000));
+    finding = onlyError("{" + manyKeys(100_001) + "}");
     assertTrue(finding.message().startsWith("more than 200000 values"), finding.message());
   }
 
@@ -266,31 +266,31 @@ class YamlReaderTest {
   }
 
   @Test
-  void nestingIsBoundedThroughAliasesToo() {
+  void limitsNestingIncludingAliases() {
     for (String open : List.of("[", "{a: ", "- ", "? ", "[{a: ")) {
-      Finding finding = onlyFault(open.repeat(10_000));
+      Finding finding = onlyError(open.repeat(10_000));
       assertTrue(finding.message().startsWith("nested deeper than 64 levels"), finding.message());
     }
     StringBuilder chain = new StringBuilder("- &a0 [x]\n");
     for (int i = 1; i < 100; i++) {
       chain.append("- &a").append(i).append(" [*a").append(i - 1).append("]\n");
     }
-    assertFault("f:64:9", "nested deeper than 64 levels", chain.toString());
+    assertError("f:64:9", "nested deeper than 64 levels", chain.toString());
     String deepest = "[".repeat(64) + "]".repeat(64);
     assertEquals(Optional.empty(), fault(deepest));
     assertEquals(Optional.empty(), fault("[&a " + "[".repeat(63) + "]".repeat(63) + ", *a]"));
-    assertFault("f:1:134", "nested deeper", "[&a " + "[".repeat(63) + "]".repeat(63) + ", [*a]]");
+    assertError("f:1:134", "nested deeper", "[&a " + "[".repeat(63) + "]".repeat(63) + ", [*a]]");
   }
 
   @Test
-  void largeTextsAreRead() {
+  void readsLargeScalars() {
     YamlMap root =
         map("a: " + "x".repeat(10 << 20) + "\nb: |\n  " + "y\n  ".repeat(100_000) + "\n");
     assertEquals(10 << 20, ((YamlScalar) at(root, "a")).text().length());
   }
 
   @Test
-  void severalDocumentsAreReadUpToTheFirstFault() {
+  void readsDocumentsUpToFirstError() {
     Findings findings = new Findings();
     List<YamlNode> documents = YamlReader.readAll(
         "f",
@@ -306,7 +306,7 @@ class YamlReaderTest {
   }
 
   @Property(tries = 2_000)
-  void anyTextGivesNodesOrLocatedFindings(@ForAll("texts") String text) {
+  void arbitraryInputYieldsNodesOrFindings(@ForAll("texts") String text) {
     Findings findings = new Findings();
     List<YamlNode> documents = YamlReader.readAll("f", text, YamlLimits.LANGUAGE, findings);
     for (Finding finding : findings.sorted()) {
@@ -324,7 +324,7 @@ class YamlReaderTest {
   }
 
   @Property(tries = 2_000)
-  void whatIsAcceptedHasTheShapeThatSnakeYamlComposes(@ForAll("texts") String text) {
+  void matchesSnakeYamlComposer(@ForAll("texts") String text) {
     Findings findings = new Findings();
     List<YamlNode> documents = YamlReader.readAll("f", text, YamlLimits.LANGUAGE, findings);
     // SnakeYAML rejects tabs between tokens.
@@ -450,7 +450,7 @@ class YamlReaderTest {
 
   /** SnakeYAML's error messages quote the offending character. */
   @Test
-  void messagesHoldNoControlCharacter() {
+  void messagesContainNoControlCharacters() {
     for (int c = 0; c < 0x100; c++) {
       for (String around : List.of("%s", "a: %s", "&%s b", "- *%s", "!%s a", "%%%s", "\"\\%s\"")) {
         Findings findings = new Findings();
@@ -465,7 +465,7 @@ class YamlReaderTest {
   }
 
   @Test
-  void aKeyThatStandsTwiceEndsTheReadingOnlyWithoutARule() {
+  void duplicateKeyStopsParsingOnlyInStrictMode() {
     Rule twice = new Rule(
         "KK9999", "twice", Impact.OTHER, Severity.ERROR, "a key that stands twice", List.of());
     String text = "a: 1\nb: 2\na: 3\n---\nc: 4\n";
@@ -511,12 +511,12 @@ class YamlReaderTest {
     return findings.sorted().stream().findFirst();
   }
 
-  private static Finding onlyFault(String text) {
+  private static Finding onlyError(String text) {
     return fault(text).orElseThrow(() -> new AssertionError("this was accepted"));
   }
 
-  private static void assertFault(String place, String message, String text) {
-    Finding finding = onlyFault(text);
+  private static void assertError(String place, String message, String text) {
+    Finding finding = onlyError(text);
     assertTrue(finding.message().startsWith(message), finding.message());
     assertEquals(place, finding.place().toString());
   }

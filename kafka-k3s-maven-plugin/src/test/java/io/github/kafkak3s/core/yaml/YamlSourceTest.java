@@ -33,7 +33,7 @@ class YamlSourceTest {
   private final Findings findings = new Findings();
 
   @Test
-  void aByteOrderMarkIsLeftOutAndAllElseIsKept() throws IOException {
+  void stripsOnlyLeadingByteOrderMark() throws IOException {
     assertEquals(
         Optional.of("a: \u00E9\uD83D\uDE00\r\n\uFEFF"),
         read("\uFEFFa: \u00E9\uD83D\uDE00\r\n\uFEFF".getBytes(StandardCharsets.UTF_8)));
@@ -42,7 +42,7 @@ class YamlSourceTest {
   }
 
   @Test
-  void utf16IsReadWhereItIsMarked() throws IOException {
+  void readsUtf16WithByteOrderMark() throws IOException {
     for (var charset : List.of(StandardCharsets.UTF_16BE, StandardCharsets.UTF_16LE)) {
       assertEquals(
           Optional.of("a: \u00E9\uD83D\uDE00\r\n"),
@@ -57,7 +57,7 @@ class YamlSourceTest {
   }
 
   @Test
-  void theFirstByteThatIsNotUtf8IsLocated() throws IOException {
+  void reportsFirstInvalidUtf8Byte() throws IOException {
     assertEquals(
         Optional.empty(),
         read("a: 1\nb: \u00E9\uD83D\uDE00\u00FC".getBytes(StandardCharsets.UTF_8), 1));
@@ -71,7 +71,7 @@ class YamlSourceTest {
   }
 
   @Test
-  void sizeIsBoundedInEveryLocale() throws IOException {
+  void enforcesSizeLimitInAnyLocale() throws IOException {
     byte[] most = new byte[1 << 20];
     Arrays.fill(most, (byte) 'x');
     assertTrue(read(most).isPresent());
@@ -90,7 +90,7 @@ class YamlSourceTest {
   }
 
   @Test
-  void whatIsNoFileIsNamedSo() throws IOException {
+  void reportsMissingFileDirectoryAndSymlinkLoop() throws IOException {
     Files.createDirectory(directory.resolve("dir"));
     Files.createSymbolicLink(directory.resolve("loop"), directory.resolve("loop"));
     for (String name : List.of("absent", "dir", "loop")) {
@@ -109,7 +109,7 @@ class YamlSourceTest {
   }
 
   @Test
-  void reasonsHaveNoPath() {
+  void errorReasonsOmitPath() {
     assertEquals("access denied", YamlSource.reason(new AccessDeniedException("/secret")));
     assertEquals("there is no such file", YamlSource.reason(new NoSuchFileException("/secret")));
     assertEquals(
@@ -125,7 +125,7 @@ class YamlSourceTest {
   }
 
   @Property(tries = 4_000)
-  void anyBytesGiveTextOrOneLocatedFinding(@ForAll Mark mark, @ForAll byte[] rest) {
+  void arbitraryBytesYieldTextOrOneFinding(@ForAll Mark mark, @ForAll byte[] rest) {
     byte[] bytes = Arrays.copyOf(mark.bytes, mark.bytes.length + rest.length);
     System.arraycopy(rest, 0, bytes, mark.bytes.length, rest.length);
     Findings found = new Findings();

@@ -33,7 +33,7 @@ import org.yaml.snakeyaml.representer.Representer;
 
 class YamlWriterTest {
   @Test
-  void structuresAreIndentedAsPeopleDo() {
+  void indentsNestedStructures() {
     Map<String, Object> tree = new LinkedHashMap<>();
     tree.put("list", List.of("a", map("name", "x", "list", List.of(1, 2), "map", map("k", "v"))));
     tree.put("nested", List.of(List.of("a", List.of("b")), List.of(map("c", 1, "d", 2))));
@@ -71,7 +71,7 @@ class YamlWriterTest {
   }
 
   @Test
-  void severalLinesAreABlockWhereEveryReaderAndWriterKeepsIt() {
+  void writesMultilineStringsAsBlocksWhenSafe() {
     Map<String, Object> tree = new LinkedHashMap<>();
     tree.put("clip", "a\n  b\n\nc\n");
     tree.put("strip", "a\nb");
@@ -136,7 +136,7 @@ class YamlWriterTest {
         "nowhere",
         "don't"
       })
-  void whatNobodyCanMistakeIsPlain(String text) {
+  void leavesUnambiguousStringsUnquoted(String text) {
     assertEquals("key: " + text + "\n", YamlWriter.write(Map.of("key", text)));
     assertEquals(text + ": 1\n", YamlWriter.write(Map.of(text, 1)));
   }
@@ -183,14 +183,14 @@ class YamlWriterTest {
         "[a]",
         "é"
       })
-  void whatSomeReaderMistakesIsQuotedAsValueAndAsKey(String text) {
+  void quotesAmbiguousKeysAndValues(String text) {
     assertEquals("key: \"" + text + "\"\n", YamlWriter.write(Map.of("key", text)));
     assertEquals("\"" + text + "\": 1\n", YamlWriter.write(Map.of(text, 1)));
     assertEquals("- \"" + text + "\"\n", YamlWriter.write(List.of(text)));
   }
 
   @Test
-  void whatAReviewerWouldNotSeeIsEscaped() {
+  void escapesInvisibleCharacters() {
     assertEquals(
         "- \"a\\u202Eb\\u200B\\u00A0\\u0000\\uFEFF\\u2028\"\n",
         YamlWriter.write(List.of("a\u202Eb\u200B\u00A0\0\uFEFF\u2028")));
@@ -198,7 +198,7 @@ class YamlWriterTest {
   }
 
   @Test
-  void aKeyTooLongForReadersIsWrittenInFull() {
+  void usesExplicitKeySyntaxForLongKeys() {
     String key = "k".repeat(5_000);
     Map<String, Object> tree = map("a", map(key, map("b", "c\nd\n"), "e", 1));
     String text = YamlWriter.write(tree);
@@ -207,7 +207,7 @@ class YamlWriterTest {
   }
 
   @Test
-  void numbersStayTheSameNumbers() {
+  void preservesNumericValues() {
     Object[] numbers = {
       1,
       -7L,
@@ -256,7 +256,7 @@ class YamlWriterTest {
 
   @ParameterizedTest
   @MethodSource("refused")
-  void whatYamlTextCannotHoldFailsLoudly(Object value) {
+  void throwsOnUnsupportedValues(Object value) {
     assertThrows(IllegalArgumentException.class, () -> YamlWriter.write(value));
     List<Object> list = new ArrayList<>();
     list.add(value);
@@ -267,7 +267,7 @@ class YamlWriterTest {
   }
 
   @Property(tries = 1_000)
-  void ourReaderGivesBackEveryText(@ForAll("trees") Object tree) {
+  void roundTripsThroughYamlReader(@ForAll("trees") Object tree) {
     String text = YamlWriter.write(tree);
     Findings findings = new Findings();
     YamlNode node = YamlReader.readOne("f", text, YamlLimits.MANIFESTS, findings)
@@ -276,13 +276,13 @@ class YamlWriterTest {
   }
 
   @Property(tries = 1_000)
-  void yaml11GivesBackTheSameTypes(@ForAll("trees") Object tree) {
+  void roundTripsThroughYaml11Parser(@ForAll("trees") Object tree) {
     String text = YamlWriter.write(tree);
     assertEquals(tree, load(text), text);
   }
 
   @Property(tries = 1_000)
-  void theTextIsCanonical(@ForAll("trees") Object tree) {
+  void outputIsCanonical(@ForAll("trees") Object tree) {
     String text = YamlWriter.write(tree);
     assertTrue(text.endsWith("\n"));
     assertFalse(text.contains("\t") || text.contains("\r"), text);
@@ -293,7 +293,7 @@ class YamlWriterTest {
   }
 
   @Test
-  void everyFixedTextIsTheSameForYaml11() {
+  void trickyStringsRoundTripThroughYaml11() {
     Map<String, Object> tree = new LinkedHashMap<>();
     NastyTexts.ALL.forEach(text -> tree.put(text, List.of(text, map(text, text))));
     assertEquals(tree, load(YamlWriter.write(tree)));

@@ -16,21 +16,21 @@ import net.jqwik.api.Tag;
  */
 @Tag("slow")
 class BruteForceTest {
-  private static final int MOST_HOSTS = 4;
+  private static final int MAX_HOSTS = 4;
 
   @Property(tries = 200)
-  void equalsTryingEverything(@ForAll long seed) {
+  void modelMatchesBruteForce(@ForAll long seed) {
     RandomCluster cluster = new RandomCluster(seed, true);
-    assertEquals(cluster.tried(), sizes(cluster.computed()), cluster::toString);
+    assertEquals(cluster.bruteForce(), sizes(cluster.computed()), cluster::toString);
   }
 
   /** If the hosts are unknown, every computed result must hold for any number of hosts. */
   @Property(tries = 80)
-  void isTrueOnAnyNumberOfHosts(@ForAll long seed) {
+  void resultHoldsForAnyHostCountWhenHostsAreUnknown(@ForAll long seed) {
     RandomCluster cluster = new RandomCluster(seed, false);
     Map<Promise, Map<Failure, Integer>> said = sizes(cluster.computed());
-    for (int hosts = 1; hosts <= MOST_HOSTS; hosts++) {
-      Map<Promise, Map<Failure, Integer>> tried = cluster.triedOn(hosts);
+    for (int hosts = 1; hosts <= MAX_HOSTS; hosts++) {
+      Map<Promise, Map<Failure, Integer>> tried = cluster.bruteForceOn(hosts);
       for (Promise promise : Promise.values()) {
         tried
             .get(promise)

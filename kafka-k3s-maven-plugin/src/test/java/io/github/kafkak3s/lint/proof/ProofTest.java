@@ -170,7 +170,7 @@ class ProofTest {
     }
 
     Proof proofOn(int hosts) {
-      return proof(LintContext.NONE.withNodes(LintContext.counted(1, hosts - 1)));
+      return proof(LintContext.NONE.withNodes(LintContext.placeholderNodes(1, hosts - 1)));
     }
 
     Proof proofIn(String... zones) {
@@ -211,7 +211,7 @@ class ProofTest {
   }
 
   @Test
-  void topicsOfScriptsCountWithTheirOwnReplicas() {
+  void usesReplicationFactorOfTopicsCreatedByScripts() {
     assertEquals("1 ? ? 0 ?", row(three().topic("--partitions 6").proof(), Promise.WRITES));
     assertEquals(
         "0 0 ? no no", row(three().topic("--replication-factor 1").proof(), Promise.WRITES));
@@ -222,7 +222,7 @@ class ProofTest {
   }
 
   @Test
-  void declaredTopicsCountWithTheirOwnReplicas() {
+  void usesReplicationSettingsOfDeclaredTopics() {
     assertEquals("1 ? ? 0 ?", row(three().declared("partitions=6").proof(), Promise.WRITES));
     assertEquals("0 0 ? no no", row(three().declared("replicas=1").proof(), Promise.WRITES));
     assertEquals(
@@ -232,7 +232,7 @@ class ProofTest {
   }
 
   @Test
-  void hostsThatNothingKeepsPodsFromSharingAreOneFailure() {
+  void podsWithoutAntiAffinityMayFailTogether() {
     assertEquals("1 ? ? 0 ?", row(three().proof(), Promise.WRITES));
     assertEquals("1 0 ? 0 no", row(three().proofOn(3), Promise.WRITES));
     assertEquals(
@@ -241,7 +241,7 @@ class ProofTest {
   }
 
   @Test
-  void ofBrokersWhoseControllersAreElsewhereWritesAndQuorumAreNotKnown() {
+  void writesAndQuorumAreUnknownWhenControllersAreOutsideBundle() {
     Manifests half = manifests().set("b", 3, 100, "broker").set("c", 3, 0, "controller");
     half.texts.remove("c.yaml");
     for (String version : List.of("4.0.0", "4.1.0")) {
@@ -254,21 +254,21 @@ class ProofTest {
   }
 
   @Test
-  void theMinimumThatARunningClusterKeepsCountsInsteadOfTheBundles() {
+  void minIsrOfRunningClusterOverridesBundle() {
     assertTrue(
         row(three().proof(LintContext.NONE.withMinIsr(3)), Promise.WRITES).startsWith("0 "));
     assertTrue(row(three().proof(), Promise.WRITES).startsWith("1 "));
   }
 
   @Test
-  void aHostThatIsMissingLeavesNothingToSayOfHosts() {
+  void nodeToleranceIsUnknownWithTooFewHosts() {
     Manifests apart = manifests().apart(HOST).set("k", 3, 0, "broker,controller");
     assertEquals("1 1 ? 0 0", row(apart.proofOn(3), Promise.CONTROL));
     assertEquals("1 ? ? 0 ?", row(apart.proofOn(2), Promise.CONTROL));
   }
 
   @Test
-  void hardSpreadConstraintsBoundWhatAHostHolds() {
+  void hardSpreadConstraintsLimitPodsPerHost() {
     String constraint = """
         topologySpreadConstraints:
         - {maxSkew: 1, topologyKey: %s, whenUnsatisfiable: %s, labelSelector: {matchLabels: {app: kafka}}}
@@ -291,7 +291,7 @@ class ProofTest {
   }
 
   @Test
-  void zonesAreThoseOfHostsAndOfWhatPodsAreBoundTo() {
+  void derivesZonesFromHostsAndNodeSelectors() {
     Manifests apart = manifests().apart(HOST).set("k", 3, 0, "broker,controller");
     assertEquals("1 1 1 0 0", row(apart.proofIn("a", "b", "c"), Promise.CONTROL));
     assertEquals("1 1 0 0 0", row(apart.proofIn("a", "a", "b"), Promise.CONTROL));
@@ -313,7 +313,7 @@ class ProofTest {
   }
 
   @Test
-  void anUpdateTakesAPodOfEveryWorkloadAtATime() {
+  void updateRestartsOnePodOfEveryWorkloadAtOnce() {
     Proof twoSets = manifests()
         .set("a", 1, 0, "broker,controller")
         .set("b", 2, 10, "broker,controller")
@@ -344,7 +344,7 @@ class ProofTest {
   }
 
   @Test
-  void aDrainTakesWhatTheBudgetsLetGo() {
+  void drainEvictsOnlyAsManyPodsAsBudgetsAllow() {
     assertEquals(
         "1 0 ? 0 0",
         row(three().budget("one", "app: kafka", "maxUnavailable: 1").proofOn(3), Promise.WRITES));
@@ -366,7 +366,7 @@ class ProofTest {
   }
 
   @Test
-  void readsGoOnWithoutAQuorumUntilALeaderMustMove() {
+  void readsContinueWithoutQuorumUntilLeaderMustMove() {
     Proof proof =
         manifests().set("b", 3, 100, "broker").set("c", 3, 0, "controller").proof();
     assertEquals("1 ? ? 0 ?", row(proof, Promise.CONTROL));
@@ -375,7 +375,7 @@ class ProofTest {
   }
 
   @Test
-  void theControllersMinimumCountsFrom41On() {
+  void usesControllerMinIsrSinceKafka41() {
     Manifests dedicated = manifests()
         .set("b", 3, 100, "broker")
         .options("- {name: KAFKA_MIN_INSYNC_REPLICAS, value: \"3\"}")
@@ -387,7 +387,7 @@ class ProofTest {
   }
 
   @Test
-  void aTopicThatCannotBeMadeNeverWorks() {
+  void writesFailWhenTopicCannotBeCreated() {
     Proof proof = manifests().set("k", 1, 0, "broker,controller").proof();
     assertEquals("no no no no no", row(proof, Promise.WRITES).replace("?", "no"));
     assertEquals(
@@ -397,7 +397,7 @@ class ProofTest {
   }
 
   @Test
-  void whatIsNotKnownIsNotSaid() {
+  void makesNoClaimWhenInputIsUnknown() {
     assertEquals(
         "several nodes have the id 0",
         manifests()
@@ -419,7 +419,7 @@ class ProofTest {
   }
 
   @Test
-  void largeClustersAreProvedToTheEnd() {
+  void completesProofForLargeClusters() {
     Proof large = manifests()
         .apart(HOST)
         .set("c", 9, 0, "controller")

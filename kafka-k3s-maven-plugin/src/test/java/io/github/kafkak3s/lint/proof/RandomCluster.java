@@ -14,17 +14,17 @@ import java.util.Set;
 
 /** A small random cluster of at most six pods on at most three hosts. */
 final class RandomCluster {
-  private static final int MOST_PODS = 6;
+  private static final int MAX_PODS = 6;
   private static final int PARTITIONS = 1_000;
 
   /** A workload, whose pods are identical except for their racks. */
-  private record Maker(
+  private record RandomWorkload(
       boolean isBroker, boolean isVoter, boolean isVolatile, int zone, int rolling, int budget) {}
 
   private record Pod(String name, int maker, Optional<String> rack) {}
 
   private final Random random;
-  private final List<Maker> makers = new ArrayList<>();
+  private final List<RandomWorkload> makers = new ArrayList<>();
   private final List<Pod> pods = new ArrayList<>();
   private final List<Integer> zoneOfHost = new ArrayList<>();
   private final boolean isKnown;
@@ -45,7 +45,7 @@ final class RandomCluster {
     int racks = random.nextInt(4);
     for (int i = 0; i < workloads; i++) {
       boolean isBroker = i == 0 || random.nextBoolean();
-      makers.add(new Maker(
+      makers.add(new RandomWorkload(
           isBroker,
           i == 0 && workloads == 1 || !isBroker || random.nextBoolean(),
           random.nextInt(4) == 0,
@@ -53,7 +53,7 @@ final class RandomCluster {
           random.nextInt(5) == 0 ? 2 : random.nextInt(5) == 0 ? 0 : 1,
           random.nextInt(budgets + 2) - 2));
       int count = 1 + random.nextInt(workloads == 1 ? 5 : workloads == 2 ? 3 : 2);
-      for (int j = 0; j < count && pods.size() < MOST_PODS; j++) {
+      for (int j = 0; j < count && pods.size() < MAX_PODS; j++) {
         int rack = random.nextInt(racks + 1);
         pods.add(new Pod(
             "w" + i + "-" + j,
@@ -106,7 +106,7 @@ final class RandomCluster {
     List<Optional<String>> racks = new ArrayList<>();
     List<PodGroup> kinds = new ArrayList<>();
     alike.forEach((pod, names) -> {
-      Maker maker = makers.get(pod.maker());
+      RandomWorkload maker = makers.get(pod.maker());
       if (maker.isBroker() && !racks.contains(pod.rack())) {
         racks.add(pod.rack());
       }
@@ -122,7 +122,7 @@ final class RandomCluster {
     return Proof.breaks(new FailureModel(
         kinds,
         topology(kinds),
-        makers.stream().mapToInt(Maker::rolling).toArray(),
+        makers.stream().mapToInt(RandomWorkload::rolling).toArray(),
         evictable,
         Optional.of(topics),
         OptionalInt.of(
@@ -168,16 +168,16 @@ final class RandomCluster {
   }
 
   /** Finds the minimal failures by brute force, on the cluster's known hosts. */
-  Map<Promise, Map<Failure, Integer>> tried() {
-    return tried(zoneOfHost);
+  Map<Promise, Map<Failure, Integer>> bruteForce() {
+    return bruteForce(zoneOfHost);
   }
 
   /** Finds the minimal failures by brute force, on the given number of hosts. */
-  Map<Promise, Map<Failure, Integer>> triedOn(int hosts) {
-    return tried(java.util.Collections.nCopies(hosts, -1));
+  Map<Promise, Map<Failure, Integer>> bruteForceOn(int hosts) {
+    return bruteForce(java.util.Collections.nCopies(hosts, -1));
   }
 
-  private Map<Promise, Map<Failure, Integer>> tried(List<Integer> zonesOfHosts) {
+  private Map<Promise, Map<Failure, Integer>> bruteForce(List<Integer> zonesOfHosts) {
     List<Boolean> isBroker =
         pods.stream().map(pod -> makers.get(pod.maker()).isBroker()).toList();
     List<BruteForce.Topic> placed = new ArrayList<>();

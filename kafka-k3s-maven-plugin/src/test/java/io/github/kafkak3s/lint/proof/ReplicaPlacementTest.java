@@ -34,7 +34,7 @@ class ReplicaPlacementTest {
       new int[] {5, 1, 1});
 
   @TestFactory
-  Stream<DynamicTest> isWhatKafkaPlaces() {
+  Stream<DynamicTest> modelMatchesKafkaPlacer() {
     return RACKS.stream()
         .flatMap(racks -> Stream.of(true, false)
             .map(isNamed -> dynamicTest(

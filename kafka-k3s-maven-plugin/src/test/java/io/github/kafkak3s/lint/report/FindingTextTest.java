@@ -25,7 +25,7 @@ class FindingTextTest {
   }
 
   @Test
-  void showsTheLineOfTheSource() {
+  void showsSourceLine() {
     String source = "\n".repeat(7) + "      replics: 3\n";
     assertEquals(
         List.of(
@@ -37,7 +37,7 @@ class FindingTextTest {
   }
 
   @Test
-  void hidesASecretThatIsWrittenOut() {
+  void masksPlainTextSecret() {
     Finding secret = new Finding(
         InputRules.PLAIN_SECRET, Severity.ERROR, new Place("kafka.yaml", 1, 1, ""), "m", "");
     assertEquals(
@@ -48,7 +48,7 @@ class FindingTextTest {
   }
 
   @Test
-  void showsTheFileAsItIsReachedFromTheRootOfTheBuild() {
+  void showsPathRelativeToBuildRoot() {
     assertEquals(
         List.of("kafka.yaml:8:7: error KK0002 unknown-field: no such field"),
         lines("", finding("no such field", "")));
@@ -60,7 +60,7 @@ class FindingTextTest {
   }
 
   @Test
-  void letsNoInputMoveTheCursorOrBreakTheLine() {
+  void escapesControlCharactersAndLineBreaks() {
     assertEquals(
         List.of(
             "kafka.yaml:8:7: error KK0002 unknown-field: \\u001b[31m\\u000a\\u0085\\u2028é😀",
@@ -69,7 +69,7 @@ class FindingTextTest {
   }
 
   @Test
-  void countsInOneLine() {
+  void summarizesCountsInOneLine() {
     assertEquals("no errors", FindingText.summary(List.of()));
     Finding error = finding("one", "");
     assertEquals("1 error", FindingText.summary(List.of(error)));

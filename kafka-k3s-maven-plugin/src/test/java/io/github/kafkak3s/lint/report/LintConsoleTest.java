@@ -48,7 +48,7 @@ class LintConsoleTest {
   }
 
   @Test
-  void showsSourceMarkConsequenceHelpAndRelatedPlaces() {
+  void showsSourceConsequenceHelpAndRelatedLocations() {
     String source = "\n".repeat(13) + "      min.insync.replicas: 3, a\n";
     assertEquals(
         List.of(
@@ -64,7 +64,7 @@ class LintConsoleTest {
   }
 
   @Test
-  void saysWhatToWriteToLiveWithAFinding() {
+  void showsHowToSuppressFinding() {
     assertEquals(
         List.of(
             "To suppress a finding, add a comment above its line, with your reason:",
@@ -138,7 +138,7 @@ class LintConsoleTest {
   }
 
   @Test
-  void aCauseRanksAsItsWorstConsequenceAndCirclesEnd() {
+  void ranksCauseByWorstEffectAndHandlesCycles() {
     assertEquals(
         List.of("KK9001", "KK6008", "KK2101", "KK2102", "KK2103"),
         ids(lines(
@@ -153,7 +153,7 @@ class LintConsoleTest {
   }
 
   @Test
-  void noWarningRanksAsARejectedObject() {
+  void doesNotRankWarningAsRejectedObject() {
     List<String> lines = lines(
         errors(
             error("KK8009", Impact.REJECTED, 1).withSeverity(Severity.WARNING),
@@ -164,7 +164,7 @@ class LintConsoleTest {
   }
 
   @Test
-  void ofManyMostTakeOneLine() {
+  void shortensFindingsToOneLineWhenThereAreMany() {
     List<Finding> findings = new ArrayList<>();
     for (int i = 1; i < 30; i++) {
       findings.add(error("KK" + (2100 + i), Impact.CANNOT_RUN, i));
@@ -187,7 +187,7 @@ class LintConsoleTest {
   }
 
   @Test
-  void anErrorThatFollowsFromAWarningHasItsLine() {
+  void errorCausedByWarningGetsItsOwnLine() {
     List<Finding> findings = new ArrayList<>();
     findings.add(error("KK8013", Impact.OTHER, 1).withSeverity(Severity.WARNING));
     for (int i = 2; i < 13; i++) {
@@ -203,15 +203,15 @@ class LintConsoleTest {
   }
 
   @Test
-  void theSeedBeginsWithWhyItNeverStarts() {
-    List<String> lines = lines(Reports.ofTheSeed(), Map.of(), false);
+  void showsStartupBlockerFirstForSeedManifests() {
+    List<String> lines = lines(Reports.ofSeedManifests(), Map.of(), false);
     assertTrue(lines.get(0).contains("error KK1001 secret-not-base64"), lines.get(0));
     assertTrue(lines.get(1).contains("the API server rejects the Secret"), lines.get(1));
     assertTrue(lines.size() <= 22, lines.toString());
   }
 
   @Test
-  void namesWarningsForProductionInOneLine() {
+  void summarizesProductionWarningsInOneLine() {
     List<Finding> findings = List.of(
         error("KK6008", Impact.RECORDS_LOST, 1).withSeverity(Severity.WARNING),
         error("KK8001", Impact.IN_PRODUCTION, 2).withSeverity(Severity.WARNING),
@@ -242,7 +242,7 @@ class LintConsoleTest {
   }
 
   @Test
-  void saysOnceWhatIsTheSameOfManyPlaces() {
+  void groupsIdenticalFindingsAcrossLocations() {
     List<Finding> findings = new ArrayList<>();
     for (int i = 1; i < 9; i++) {
       String help = i == 3 ? "another help" : "one help";
@@ -295,7 +295,7 @@ class LintConsoleTest {
   }
 
   @Test
-  void hidesWhatMayBeSecret() {
+  void masksPossibleSecretsInSourceLines() {
     for (String line : List.of(
         "  password: hunter2",
         "  ssl.keystore.password=hunter2",

@@ -48,7 +48,7 @@ class ProofTextTest {
   }
 
   @Test
-  void saysInTheFirstLineWhatMayFail() {
+  void headlineStatesToleratedFailures() {
     assertEquals(
         CLUSTER + " survives the loss of any one node",
         headline(Map.of(Failure.POD, 1, Failure.NODE, 1, Failure.ZONE, 0)));
@@ -68,7 +68,7 @@ class ProofTextTest {
   }
 
   @Test
-  void saysOfAClusterThatNeverStartsNothingElse() {
+  void printsOnlyHeadlineWhenClusterCannotStart() {
     Proof blocked = new Proof(
         "f.yaml", "k", 3, 0, 0, false, false, "", "does not start (KK5001, KK5008)", "", Map.of());
     assertEquals(
@@ -91,7 +91,7 @@ class ProofTextTest {
   }
 
   @Test
-  void saysWhatMayFailDuringAnUpdateOrADrain() {
+  void statesToleranceDuringUpdateAndDrain() {
     Map<Failure, Integer> survived = new EnumMap<>(Map.of(Failure.POD, 2, Failure.NODE, 2));
     survived.put(Failure.ROLL, 1);
     survived.put(Failure.DRAIN, 1);
@@ -105,7 +105,7 @@ class ProofTextTest {
   }
 
   @Test
-  void saysOnWhatConditionTheFirstLineHolds() {
+  void statesAssumptionBehindHeadline() {
     assertTrue(condition(Map.of(Failure.POD, 1, Failure.NODE, 1)).contains("CoreDNS"));
     assertTrue(condition(Map.of(Failure.POD, 1)).contains("-Dkafka-k3s.nodes=servers=1,agents=2"));
     assertEquals("", condition(Map.of(Failure.POD, 0, Failure.NODE, 0)));
@@ -113,7 +113,7 @@ class ProofTextTest {
   }
 
   @Test
-  void saysWhatIsKnownOfTheRest() {
+  void printsKnownResultsOfPartialProof() {
     List<String> lines = ProofText.lines(Reports.full().proofs().get(0));
     assertEquals(
         "kafka/k (2 brokers, 1 controller): cannot tell which failures it survives; KK1015 says what is"
@@ -125,7 +125,7 @@ class ProofTextTest {
   }
 
   @Test
-  void saysInOneLineWhyThereIsNone() {
+  void explainsMissingProofInOneLine() {
     List<Proof> proofs = Reports.full().proofs();
     List<String> lines = ProofText.lines(proofs.get(1));
     assertEquals(1, lines.size());

@@ -52,8 +52,8 @@ class ReportFormatTest {
   private static final Path SCHEMAS = CaseFiles.group("schemas");
 
   @TestFactory
-  Stream<DynamicTest> isWhatItsSchemaSays() {
-    return Stream.of(Reports.full(), Reports.empty(), Reports.ofTheSeed())
+  Stream<DynamicTest> reportConformsToSchema() {
+    return Stream.of(Reports.full(), Reports.empty(), Reports.ofSeedManifests())
         .flatMap(report -> Stream.of(ReportFormat.values())
             .map(format -> dynamicTest(
                 format.label() + " " + report.total(), () -> assertValid(format, report))));
@@ -97,7 +97,7 @@ class ReportFormatTest {
   }
 
   @Test
-  void schemasRefuseWhatIsWrong() throws IOException {
+  void schemaRejectsInvalidReport() throws IOException {
     Schema sarif = SchemaRegistry.withDefaultDialect(SpecificationVersion.DRAFT_7)
         .getSchema(sarifSchema(), InputFormat.JSON);
     String text = ReportFormat.SARIF.write(Reports.full(), TOOL);
@@ -107,7 +107,7 @@ class ReportFormatTest {
   }
 
   @TestFactory
-  Stream<DynamicTest> looksLikeThis() {
+  Stream<DynamicTest> reportMatchesGoldenFile() {
     return Stream.of(ReportFormat.values())
         .map(format -> dynamicTest(format.fileName(), () -> {
           String text = format.write(Reports.full(), TOOL);
@@ -117,7 +117,7 @@ class ReportFormatTest {
   }
 
   @TestFactory
-  Stream<DynamicTest> isTheSameInEveryLocale() {
+  Stream<DynamicTest> reportIsIndependentOfLocale() {
     Locale before = Locale.getDefault();
     return Stream.of(ReportFormat.values())
         .map(format -> dynamicTest(format.label(), () -> {
@@ -132,24 +132,25 @@ class ReportFormatTest {
   }
 
   @TestFactory
-  Stream<DynamicTest> isTheSameInEveryRun() {
+  Stream<DynamicTest> reportIsDeterministic() {
     return Stream.of(ReportFormat.values())
         .map(format -> dynamicTest(
             format.label(),
             () -> assertEquals(
-                format.write(Reports.ofTheSeed(), TOOL), format.write(Reports.ofTheSeed(), TOOL))));
+                format.write(Reports.ofSeedManifests(), TOOL),
+                format.write(Reports.ofSeedManifests(), TOOL))));
   }
 
   @Test
-  void sarifHoldsThePagesOfTheRulesThatSpeak() {
-    String text = ReportFormat.SARIF.write(Reports.ofTheSeed(), new Tool("1", "", "", ""));
+  void sarifIncludesPagesOfReportedRulesOnly() {
+    String text = ReportFormat.SARIF.write(Reports.ofSeedManifests(), new Tool("1", "", "", ""));
     assertTrue(text.contains("# KK9001 mutable-image\\n\\n## Problem"), text);
     assertFalse(text.contains("# KK3501 no-write-slack\\n"), text);
     assertFalse(text.contains("suppressions"), "code scanning would show them as open");
   }
 
   @Test
-  void gitHubReadsEachFindingFromOneLine() {
+  void writesOneGitHubCommandPerFinding() {
     List<String> lines = GitHubCommands.lines(Reports.full(), TOOL);
     assertEquals(
         List.of(
@@ -165,7 +166,7 @@ class ReportFormatTest {
   }
 
   @Test
-  void namesFilesAndAnalysesFromTheRootOfTheCheckout() {
+  void pathsAndCategoryAreRelativeToCheckoutRoot() {
     Tool tool = new Tool("1", "orders/", "platform/orders/", "manifests=../../k8s");
     assertEquals("k8s/kafka.yaml", tool.file(Place.ofFile("../../k8s/kafka.yaml")));
     assertEquals("platform/orders/kafka.yaml", tool.file(Place.ofFile("kafka.yaml")));
@@ -175,14 +176,14 @@ class ReportFormatTest {
   }
 
   @Test
-  void namesEachFormatOnce() {
+  void eachFormatHasUniqueFileName() {
     Map<String, List<ReportFormat>> byFile = Stream.of(ReportFormat.values())
         .collect(java.util.stream.Collectors.groupingBy(ReportFormat::fileName));
     assertEquals(ReportFormat.values().length, byFile.size());
   }
 
   @Test
-  void noReportIsTakenForAManifestWhereverItLies(@TempDir Path folder) throws IOException {
+  void reportFilesAreNeverReadAsManifests(@TempDir Path folder) throws IOException {
     int number = 0;
     for (LintReport report : List.of(Reports.empty(), Reports.full())) {
       for (ReportFormat format : ReportFormat.values()) {

@@ -91,12 +91,12 @@ final class Reports {
   }
 
   /** Returns the report of all rules on the seed manifests. */
-  static LintReport ofTheSeed() {
+  static LintReport ofSeedManifests() {
     LintRun run = new LintRun(ListedRule.all(), LocalDate.of(2026, 11, 24), Baseline.none(), false);
     Findings faults = new Findings();
     for (ManifestSource source : ManifestSource.find(SEED, "manifests", faults)) {
       ManifestSet set = source.read(faults);
-      Bundles.judge(
+      Bundles.lint(
           run,
           new LintInput(
               ManifestModel.of(set, LintContext.NONE, new OptionCatalogues()), faults.sorted()),

@@ -11,7 +11,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 class BundleTest {
   @Test
-  void everyFileGetsTheHeaderAndTheKustomizationListsTheOthersSorted() {
+  void addsHeadersAndSortedKustomization() {
     Bundle bundle = Bundle.of("dev", Map.of("b.yaml", "b: 1\n", "a.yaml", "a: 1\n"));
     assertEquals(
         Map.of(
@@ -29,7 +29,7 @@ class BundleTest {
   }
 
   @Test
-  void aCopyGetsOneHeaderLineFeedsAndAFinalNewline() {
+  void normalizesHeaderAndLineEndings() {
     Bundle bundle = Bundle.of(
         "dev", Map.of("a.yaml", "a: 1\r\nb: 2", "b.yaml", Ownership.HEADER + "\r\na: 1\n"));
     assertEquals(Ownership.HEADER + "\na: 1\nb: 2\n", bundle.files().get("a.yaml"));
@@ -37,7 +37,7 @@ class BundleTest {
   }
 
   @Test
-  void aBundleIsNeverEmptyAndItsKustomizationIsItsOwn() {
+  void rejectsEmptyBundleAndSuppliedKustomization() {
     assertThrows(IllegalArgumentException.class, () -> Bundle.of("dev", Map.of()));
     assertThrows(
         IllegalArgumentException.class, () -> Bundle.of("dev", Map.of("kustomization.yaml", "")));
@@ -46,7 +46,7 @@ class BundleTest {
   @ParameterizedTest
   @ValueSource(
       strings = {"", ".", "..", "a/b", "../a", "/a", "a\\b", "a\0", ".a.yaml.kafka-k3s-tmp"})
-  void namesStayInTheirDirectory(String name) {
+  void rejectsUnsafeFileAndDirectoryNames(String name) {
     Map<String, String> some = Map.of("a.yaml", "a: 1\n");
     assertThrows(IllegalArgumentException.class, () -> Bundle.of(name, some));
     Map<String, String> named = Map.of(name, "a: 1\n");
@@ -54,7 +54,7 @@ class BundleTest {
   }
 
   @Test
-  void noTwoBundlesShareADirectoryAndReservedOnesAreNoBundles() {
+  void rejectsDuplicateAndReservedDirectories() {
     Map<String, String> some = Map.of("a.yaml", "a: 1\n");
     for (List<String> directories :
         List.of(List.of("dev", "dev"), List.of("gitops"), List.of("images.txt"))) {

@@ -36,7 +36,7 @@ class CanonicalOrderTest {
         "kafka-statefulset.yaml",
         "kustomization.yaml"
       })
-  void aShuffledObjectIsWrittenAsThePersonWroteIt(String file) throws IOException {
+  void restoresCanonicalOrderOfShuffledKeys(String file) throws IOException {
     String expected = Files.readString(CaseFiles.group(EXAMPLE).resolve(file));
     Map<String, Object> object = new Yaml().load(expected);
     for (int seed = 0; seed < 20; seed++) {
@@ -47,7 +47,7 @@ class CanonicalOrderTest {
   }
 
   @Test
-  void keysWithoutRankFollowByTheAlphabet() {
+  void sortsUnrankedKeysLastAlphabetically() {
     Map<String, Object> object = new LinkedHashMap<>();
     object.put("zebra", 1);
     object.put("data", Map.of());
@@ -59,7 +59,7 @@ class CanonicalOrderTest {
   }
 
   @Test
-  void keysThatAreDataKeepTheirOrder() {
+  void keepsKeyOrderOfFreeFormMaps() {
     Map<String, Object> data = new LinkedHashMap<>();
     data.put("z", "1");
     data.put("kind", "2");

@@ -36,14 +36,14 @@ class KilledWriterTest {
 
     public static void main(String[] args) {
       for (int i = 0; ; i++) {
-        write(Path.of(args[0]), emission(i % VARIANTS));
+        write(Path.of(args[0]), compiledOutput(i % VARIANTS));
         System.out.println(i);
       }
     }
   }
 
   @Test
-  void aKilledRunLeavesWholeFilesAndTheNextOneRepairs(@TempDir Path project) throws Exception {
+  void killedRunLeavesNoPartialFilesAndNextRunCleansUp(@TempDir Path project) throws Exception {
     Path output = project.resolve("deploy");
     Map<String, String> foreign = Map.of(
         "mine.txt", "mine\n",
@@ -58,7 +58,7 @@ class KilledWriterTest {
     Map<String, Set<String>> whole = new TreeMap<>();
     foreign.forEach((name, text) -> whole.put(name, Set.of(text)));
     for (int i = 0; i < VARIANTS; i++) {
-      files(emission(i))
+      files(compiledOutput(i))
           .forEach((name, text) ->
               whole.computeIfAbsent(name, key -> new HashSet<>()).add(text));
     }
@@ -81,7 +81,7 @@ class KilledWriterTest {
       }
       assertTrue(found.keySet().containsAll(foreign.keySet()));
       interrupted += temporary > 0 ? 1 : 0;
-      GeneratedOutput next = emission(random.nextInt(VARIANTS));
+      GeneratedOutput next = compiledOutput(random.nextInt(VARIANTS));
       write(output, next);
       Map<String, String> repaired = new TreeMap<>(files(next));
       repaired.putAll(foreign);
@@ -121,7 +121,7 @@ class KilledWriterTest {
   }
 
   /** Returns a test output whose file names and contents depend on the variant. */
-  private static GeneratedOutput emission(int variant) {
+  private static GeneratedOutput compiledOutput(int variant) {
     List<Bundle> bundles = new ArrayList<>();
     for (String directory : List.of("a", "b")) {
       Map<String, String> manifests = new TreeMap<>();

@@ -15,7 +15,7 @@ import org.junit.jupiter.api.Test;
 
 class LineDiffTest {
   @Test
-  void changesFarApartAreHunksOfTheirOwn() {
+  void splitsDistantChangesIntoSeparateHunks() {
     String before = "a\nb\nc\nd\ne\nf\ng\nh\ni\nj\nk\n";
     String after = "A\nb\nc\nd\ne\nf\ng\nh\ni\nj\nk\nl\n";
     assertEquals(
@@ -24,7 +24,7 @@ class LineDiffTest {
   }
 
   @Test
-  void lineEndsAndControlCharactersAreShownAndLongLinesCut() {
+  void escapesControlCharactersAndTruncatesLongLines() {
     assertEquals(
         List.of("@@ -1 +1 @@", "-a\\r", "-b\\u001b[31m", "+a", "+b\\ no newline at the end"),
         diff("a\r\nb\u001b[31m\n", "a\nb"));
@@ -39,7 +39,7 @@ class LineDiffTest {
   }
 
   @Test
-  void hugeTextsCostLittle() {
+  void limitsWorkOnHugeInputs() {
     byte[] huge = new byte[(1 << 20) + 1];
     assertEquals(
         List.of("--- f", "+++ f (compiled)", "too large to compare: 1048577 bytes"),
@@ -50,7 +50,7 @@ class LineDiffTest {
 
   /** The diff must match both texts and contain the minimum number of added and removed lines. */
   @Property(tries = 500)
-  void theDiffLeadsFromOneToTheOther(
+  void diffIsMinimalAndMatchesBothTexts(
       @ForAll @Size(max = 8) List<@CharRange(from = 'a', to = 'c') Character> before,
       @ForAll @Size(max = 8) List<@CharRange(from = 'a', to = 'c') Character> after) {
     String from = lines(before);

@@ -15,7 +15,7 @@ class FileNamesTest {
     "./kafka, ../base, ./base",
     "., kafka, ./kafka"
   })
-  void aResolvedNameBeginsAsThatOfItsDirectory(String directory, String path, String name) {
+  void resolvedPathKeepsDirectoryPrefix(String directory, String path, String name) {
     assertEquals(name, FileNames.resolved(directory, path));
   }
 }

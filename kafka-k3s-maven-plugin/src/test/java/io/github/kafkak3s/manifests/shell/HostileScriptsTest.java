@@ -116,7 +116,7 @@ class HostileScriptsTest {
         "a+=(b)\n",
         "sed -e s/a/b/ "
       })
-  void nestedAndRepeated(String part) {
+  void terminatesOnDeeplyNestedSyntax(String part) {
     follow(part.repeat(REPEATS));
     follow("if curl; then\n" + part.repeat(300));
     follow("x=" + part.repeat(300) + " true");
@@ -149,7 +149,7 @@ class HostileScriptsTest {
         "while curl; do while curl; do while curl; do while curl; do a=$a.$b; b=$a; done; done; done; done",
         "x=$((1<<9999999999)); y=$((9223372036854775807+1)); z=$((-9223372036854775808/-1))"
       })
-  void costly(String script) {
+  void terminatesOnExpensiveScripts(String script) {
     follow(script);
   }
 
@@ -162,7 +162,7 @@ class HostileScriptsTest {
         "export A=1; f() { f; }; f; export A=2 ! nested",
         "export A=1; f() { for i in 1 2 3 4 5 6 7 8 9; do $1 $2 $3 $4 $5 $6; done; }; f f f f f f; export A=2 ! steps"
       })
-  void pastABoundEverythingIsUnknown(String script, String bound) {
+  void resultsAreUnknownWhenLimitIsExceeded(String script, String bound) {
     ScriptRun run = run(script);
     assertEquals(ScriptRun.End.UNKNOWN, run.end());
     assertEquals(ShellText.unknown(), run.environment().get("A"));

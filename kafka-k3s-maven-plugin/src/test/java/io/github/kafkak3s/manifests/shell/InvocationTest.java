@@ -25,13 +25,13 @@ class InvocationTest {
     "sudo -u, sudo",
     "gosu kafka, gosu"
   })
-  void findsWhatRunsBehindWrappers(String line, String expected) {
+  void findsProgramAfterWrappers(String line, String expected) {
     List<String> words = List.of(line.split(" "));
     assertEquals(expected, words.get(Invocation.of(words).script()));
   }
 
   @Test
-  void saysWhatEnvChanges() {
+  void parsesEnvAssignmentsAndRemovals() {
     Invocation call = Invocation.of(List.of("env", "-u", "A", "B=c", "run", "D=e"));
     assertEquals(Set.of("A"), call.unset());
     assertEquals(List.of(3), call.assignments());

@@ -43,12 +43,12 @@ class PartlyKnownTest {
   }
 
   @Property
-  void coversEveryFilling(@ForAll("gapped") String raw, @ForAll("texts") String text) {
+  void matchesAnyValueOfUnknownParts(@ForAll("gapped") String raw, @ForAll("texts") String text) {
     assertTrue(covers(raw, filled(raw, text)));
   }
 
   @Property
-  void mergingKeepsBoth(
+  void mergedTextMatchesBothInputs(
       @ForAll("gapped") String one, @ForAll("gapped") String other, @ForAll("texts") String text) {
     String merged = ShellText.merged(one, other);
     assertTrue(covers(merged, filled(one, text)));
@@ -56,7 +56,7 @@ class PartlyKnownTest {
   }
 
   @Property
-  void equalityHolds(
+  void equalityIsCorrectOrUnknown(
       @ForAll("gapped") String one, @ForAll("gapped") String other, @ForAll("texts") String text) {
     TriState claim = TriState.equal(one, other);
     boolean truth = filled(one, text).equals(filled(other, text));
@@ -64,7 +64,7 @@ class PartlyKnownTest {
   }
 
   @Property
-  void cuttingHolds(
+  void prefixAndSuffixRemovalMatchesConcreteResult(
       @ForAll("gapped") String raw,
       @ForAll("patterns") String pattern,
       @ForAll("texts") String text) {
@@ -92,7 +92,7 @@ class PartlyKnownTest {
   }
 
   @Test
-  void textsShowWhatIsKnown() {
+  void rendersKnownAndUnknownParts() {
     ShellText text = ShellText.of("kafka-")
         .plus(ShellText.unknown())
         .plus(ShellText.unknown())

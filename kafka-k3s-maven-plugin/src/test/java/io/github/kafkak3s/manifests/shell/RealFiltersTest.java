@@ -41,7 +41,7 @@ class RealFiltersTest {
         "sed '/^broker[.]id=0$/d'",
         "sed '/$b/d'"
       })
-  void saysWhatTheyDo(String call) throws IOException, InterruptedException {
+  void matchesRealSedAndGrepOutput(String call) throws IOException, InterruptedException {
     String script = "NAME=kafka-0\nOUT=$(printf '%s' '" + TEMPLATE + "' | " + call + ")\n";
     ScriptInput input = new ScriptInput(
         ShellText.of("kafka-0"),

@@ -32,14 +32,14 @@ class RealShellsTest {
 
   private static final long SEED = Long.getLong("kafka-k3s.shells.seed", 1);
 
-  private static final Set<String> OWN =
+  private static final Set<String> IGNORED_VARIABLES =
       Set.of("PWD", "OLDPWD", "SHLVL", "_", "PATH", "T", "LC_ALL");
 
   /**
    * Constructs that may be unresolved even in a self-contained script, because shells differ or a
    * limit is exceeded.
    */
-  private static final List<String> BEYOND = List.of(
+  private static final List<String> ALLOWED_UNRESOLVED = List.of(
       "echo with a backslash", "a script that takes ", "the format of printf", "the arithmetic ");
 
   /** A shell to test, with or without environment values that are hidden from the interpreter. */
@@ -64,22 +64,23 @@ class RealShellsTest {
 
   @ParameterizedTest
   @EnumSource
-  void holdsInTheShell(Shells shell) throws IOException, InterruptedException {
+  void matchesRealShellOnGeneratedScripts(Shells shell) throws IOException, InterruptedException {
     assumeTrue(isPresent(shell.command.get(0)), shell.command.get(0));
     Random seeds = new Random(SEED);
     int compared = 0;
     for (int i = 0; i < SCRIPTS; i++) {
-      compared += holds(shell, seeds.nextLong()) ? 1 : 0;
+      compared += compareWithRealShell(shell, seeds.nextLong()) ? 1 : 0;
     }
     assertTrue(compared > SCRIPTS / 2, "most scripts run to their end");
   }
 
   /** Compares the results for one script. Returns false if the real shell could not run it. */
-  private static boolean holds(Shells shell, long seed) throws IOException, InterruptedException {
+  private static boolean compareWithRealShell(Shells shell, long seed)
+      throws IOException, InterruptedException {
     Path directory = Files.createTempDirectory("shell");
     try {
       ScriptGenerator generator = shell.outside
-          ? ScriptGenerator.withOutside(seed, shell.isBash)
+          ? ScriptGenerator.withEnvironmentInputs(seed, shell.isBash)
           : new ScriptGenerator(seed, shell.isBash);
       String script = generator.script();
       Map<String, String> values = new TreeMap<>();
@@ -97,7 +98,7 @@ class RealShellsTest {
       ScriptRun run = run(script, claimed, directory);
       boolean exactly = !shell.outside
           && run.unresolved().stream()
-              .noneMatch(gap -> BEYOND.stream().anyMatch(gap.what()::startsWith));
+              .noneMatch(gap -> ALLOWED_UNRESOLVED.stream().anyMatch(gap.what()::startsWith));
       String difference = difference(outcome(run), real, exactly);
       assertTrue(
           difference.isEmpty(),
@@ -182,7 +183,7 @@ class RealShellsTest {
     }
     for (String entry : Files.readString(directory.resolve(".env")).split("\0")) {
       int equals = entry.indexOf('=');
-      if (!OWN.contains(entry.substring(0, equals))) {
+      if (!IGNORED_VARIABLES.contains(entry.substring(0, equals))) {
         outcome.put(entry.substring(0, equals), entry.substring(equals + 1));
       }
     }
@@ -210,7 +211,7 @@ class RealShellsTest {
   private static Map<String, ShellText> outcome(ScriptRun run) {
     Map<String, ShellText> outcome = new TreeMap<>();
     run.environment().forEach((name, value) -> {
-      if (!OWN.contains(name)) {
+      if (!IGNORED_VARIABLES.contains(name)) {
         outcome.put(name, value);
       }
     });

@@ -39,7 +39,7 @@ final class ScriptGenerator {
   private int loops;
   private boolean strict;
 
-  private final boolean takesFromOutside;
+  private final boolean usesEnvironmentInputs;
 
   ScriptGenerator(long seed, boolean bash) {
     this(seed, bash, false);
@@ -48,20 +48,20 @@ final class ScriptGenerator {
   private ScriptGenerator(long seed, boolean bash, boolean takesFromOutside) {
     random = new Random(seed);
     this.bash = bash;
-    this.takesFromOutside = takesFromOutside;
+    this.usesEnvironmentInputs = takesFromOutside;
   }
 
   /** Returns a generator whose scripts read the variables A and B from the environment. */
-  static ScriptGenerator withOutside(long seed, boolean bash) {
+  static ScriptGenerator withEnvironmentInputs(long seed, boolean bash) {
     return new ScriptGenerator(seed, bash, true);
   }
 
   /** Returns a random value for an environment variable. */
   String value() {
-    return one(TEXTS);
+    return pick(TEXTS);
   }
 
-  private <T> T one(List<T> of) {
+  private <T> T pick(List<T> of) {
     return of.get(random.nextInt(of.size()));
   }
 
@@ -72,15 +72,15 @@ final class ScriptGenerator {
   /** Returns a random script, with a preamble that sets up files and variables. */
   String script() {
     StringBuilder script = new StringBuilder();
-    script.append("set -f\n" + (takesFromOutside ? "" : "A=kafka-2; B='a b'; ")
+    script.append("set -f\n" + (usesEnvironmentInputs ? "" : "A=kafka-2; B='a b'; ")
         + "C=; D=5; N=3\nexport A B C D N\n");
     script.append(
         "printf '%s\\n' node.id=@ID@ 'k = v w' a-b-c > \"$T/one\"\n: > \"$T/two\"\n: > \"$T/out\"\n");
     // A strict script may exit inside a function, which exposes the function's local variables.
     // Functions in such scripts therefore use a local variable with a unique name.
-    strict = upTo(4) == 0 && !takesFromOutside;
+    strict = upTo(4) == 0 && !usesEnvironmentInputs;
     if (strict) {
-      script.append(one(List.of("set -u\n", "set -e\n", "set -eu\n")));
+      script.append(pick(List.of("set -u\n", "set -e\n", "set -eu\n")));
     }
     for (int i = 0; i < 3 + upTo(6); i++) {
       script.append(statement(3));
@@ -89,15 +89,15 @@ final class ScriptGenerator {
   }
 
   private String name() {
-    return one(NAMES);
+    return pick(NAMES);
   }
 
   private String file() {
-    return "\"$T/" + one(FILES) + "\"";
+    return "\"$T/" + pick(FILES) + "\"";
   }
 
   private String single() {
-    return "'" + one(TEXTS).replace("'", "'\\''") + "'";
+    return "'" + pick(TEXTS).replace("'", "'\\''") + "'";
   }
 
   private String block(int depth) {
@@ -124,18 +124,18 @@ final class ScriptGenerator {
       case 9 ->
         "if " + condition(2) + "; then\n" + block(depth - 1) + "else\n" + block(depth - 1) + "fi\n";
       case 10 ->
-        "case " + word() + " in\n" + one(PATTERNS) + "|" + single() + ") " + block(depth - 1)
+        "case " + word() + " in\n" + pick(PATTERNS) + "|" + single() + ") " + block(depth - 1)
             + ";;\n*) " + block(depth - 1) + ";; esac\n";
       case 11 ->
         "for i in " + words() + "; do\n" + name + "=\"$" + name + "$i\"\n" + block(depth - 1)
             + "done\n";
       case 12 -> "for i in 0 1 2; do\nN=$((N + i))\n" + block(depth - 1) + "done\n";
-      case 13 -> takesFromOutside ? counted(depth) : simple() + "\n";
+      case 13 -> usesEnvironmentInputs ? counted(depth) : simple() + "\n";
       case 14 -> function(depth);
       case 15 -> "( " + block(depth - 1) + ") >> \"$T/out\"\n";
       case 16 -> "{ " + block(depth - 1) + "} >> \"$T/out\"\n";
       case 17 -> "set -- " + words() + "\nB=$#\nC=\"$*\"\nfor i in \"$@\"; do D=\"<$i>$D\"; done\n";
-      case 18 -> takesFromOutside ? unresolved() : print() + " >> " + file() + "\n";
+      case 18 -> usesEnvironmentInputs ? unresolved() : print() + " >> " + file() + "\n";
       case 19 -> condition(1) + " && " + simple() + " || " + simple() + "\n";
       case 20 -> pipeline() + " | { cat; echo end; } >> \"$T/out\"\n";
       default -> bash ? bashStatement() : "! { " + condition(1) + "; } || " + simple() + "\n";
@@ -161,7 +161,7 @@ final class ScriptGenerator {
     return counter + "=0\nwhile [ $" + counter + " -lt " + (1 + upTo(4)) + " ]; do\n"
         + counter + "=$((" + counter + "+1))\n"
         + (upTo(3) == 0
-            ? "[ $" + counter + " = 2 ] && " + one(List.of("break", "continue")) + "\n"
+            ? "[ $" + counter + " = 2 ] && " + pick(List.of("break", "continue")) + "\n"
             : "")
         + block(depth - 1) + "done\n";
   }
@@ -176,9 +176,9 @@ final class ScriptGenerator {
 
   private String bashStatement() {
     String name = name();
-    return switch (upTo(takesFromOutside ? 5 : 2)) {
+    return switch (upTo(usesEnvironmentInputs ? 5 : 2)) {
       case 0 -> name + "+=" + word() + "\n";
-      case 1 -> "[[ " + quoted() + " == " + one(PATTERNS) + " ]] && " + simple() + "\n";
+      case 1 -> "[[ " + quoted() + " == " + pick(PATTERNS) + " ]] && " + simple() + "\n";
       case 2 -> "[[ $A =~ -([0-9]+)$ ]] && " + name + "=${BASH_REMATCH[1]}\n";
       case 3 -> "arr=($A " + single() + ")\n" + name + "=\"${arr[0]}:${arr[*]}\"\n";
       default ->
@@ -261,7 +261,7 @@ final class ScriptGenerator {
           switch (upTo(6)) {
             case 0 -> "$" + name();
             case 1, 2 -> expansion();
-            case 3 -> one(List.of("lit", " ", "=", "a.b", "-", "'q'", "://"));
+            case 3 -> pick(List.of("lit", " ", "=", "a.b", "-", "'q'", "://"));
             case 4 -> "$((" + sum(1) + "))";
             default -> "$(" + pipeline() + ")";
           });
@@ -271,15 +271,15 @@ final class ScriptGenerator {
 
   private String expansion() {
     String name = name();
-    String simple = one(List.of("def", "$B", "${C:-in}", "'q r'", "a b"));
+    String simple = pick(List.of("def", "$B", "${C:-in}", "'q r'", "a b"));
     return switch (upTo(bash ? 11 : 9)) {
       case 0 -> "${" + name + ":-" + simple + "}";
       case 1 -> "${U-" + simple + "}";
       case 2 -> "${" + name + ":+" + simple + "}";
-      case 3 -> "${" + name + "##" + one(PATTERNS) + "}";
-      case 4 -> "${" + name + "#" + one(PATTERNS) + "}";
-      case 5 -> "${" + name + "%%" + one(PATTERNS) + "}";
-      case 6 -> "${" + name + "%" + one(PATTERNS) + "}";
+      case 3 -> "${" + name + "##" + pick(PATTERNS) + "}";
+      case 4 -> "${" + name + "#" + pick(PATTERNS) + "}";
+      case 5 -> "${" + name + "%%" + pick(PATTERNS) + "}";
+      case 6 -> "${" + name + "%" + pick(PATTERNS) + "}";
       case 7 -> "${" + name + ":=fallback}";
       case 8 -> "${" + name + "}";
       case 9 -> "${" + name + ":" + upTo(4) + "}";
@@ -289,11 +289,11 @@ final class ScriptGenerator {
 
   private String sum(int depth) {
     if (depth == 0 || upTo(3) == 0) {
-      return one(List.of(one(NUMBERS), "N", "$N", "(N)", "-" + one(NUMBERS)));
+      return pick(List.of(pick(NUMBERS), "N", "$N", "(N)", "-" + pick(NUMBERS)));
     }
-    String operator = one(List.of("+", "-", "*", "/", "%"));
+    String operator = pick(List.of("+", "-", "*", "/", "%"));
     // Use a nonzero constant divisor.
-    String right = "/%".contains(operator) ? one(List.of("2", "3", "(1 + 1)")) : sum(depth - 1);
+    String right = "/%".contains(operator) ? pick(List.of("2", "3", "(1 + 1)")) : sum(depth - 1);
     return upTo(4) == 0
         ? "(" + sum(depth - 1) + " " + operator + " " + right + ")"
         : sum(depth - 1) + " " + operator + " " + right;
@@ -305,10 +305,10 @@ final class ScriptGenerator {
       case 1 -> "[ -z " + quoted() + " ]";
       case 2 -> "[ -n \"$" + name() + "\" ]";
       case 3 ->
-        "[ $((" + sum(1) + ")) -" + one(List.of("eq", "ne", "lt", "le", "gt", "ge")) + " 3 ]";
+        "[ $((" + sum(1) + ")) -" + pick(List.of("eq", "ne", "lt", "le", "gt", "ge")) + " 3 ]";
       case 4 -> "test \"$" + name() + "\" != " + single();
       case 5 ->
-        "grep -q " + one(List.of("node", "'^a'", "zzz", "'b-c$'", "-x a-b-c")) + " " + file();
+        "grep -q " + pick(List.of("node", "'^a'", "zzz", "'b-c$'", "-x a-b-c")) + " " + file();
       case 6 -> "[ -f " + file() + " ]";
       case 7 -> "{ ! { " + condition(depth - 1) + "; }; }";
       case 8 -> condition(depth - 1) + " && " + condition(depth - 1);
@@ -318,7 +318,7 @@ final class ScriptGenerator {
 
   private String pipeline() {
     // The interpreter assumes that an unknown part has no newlines, so avoid multi-line sources.
-    String source = switch (upTo(takesFromOutside ? 3 : 5)) {
+    String source = switch (upTo(usesEnvironmentInputs ? 3 : 5)) {
       case 0 -> "echo \"$" + name() + "\"";
       case 1 -> "echo $" + name();
       case 3 -> "printf '%s\\n' " + single() + " " + single();
@@ -329,7 +329,7 @@ final class ScriptGenerator {
     for (int i = 0; i < upTo(3); i++) {
       pipeline
           .append(" | ")
-          .append(one(List.of(
+          .append(pick(List.of(
               "cut -d- -f2",
               "cut -d: -f3",
               "sed 's/-/_/g'",

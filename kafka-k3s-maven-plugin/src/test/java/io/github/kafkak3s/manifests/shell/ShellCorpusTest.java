@@ -30,14 +30,14 @@ class ShellCorpusTest {
 
   @ParameterizedTest
   @MethodSource("scripts")
-  void doesWhatIsExpected(String script) throws IOException {
+  void resultMatchesGoldenFile(String script) throws IOException {
     Golden.check(
         CORPUS.resolve(script.replace(".sh", ".expected")),
         ShellCase.shown(new ShellCase(Files.readString(CORPUS.resolve(script))).run()));
   }
 
   @Test
-  void everyExpectationHasAScript() throws IOException {
+  void everyGoldenFileHasAScript() throws IOException {
     List<String> scripts = scripts();
     try (Stream<Path> files = Files.list(CORPUS)) {
       List<String> lonely = files

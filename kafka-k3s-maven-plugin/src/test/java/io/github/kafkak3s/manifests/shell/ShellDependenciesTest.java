@@ -17,7 +17,7 @@ import com.tngtech.archunit.lang.ArchRule;
     importOptions = DoNotIncludeTests.class)
 class ShellDependenciesTest {
   @ArchTest
-  static final ArchRule usesDiagnosticAlone = classes()
+  static final ArchRule dependsOnlyOnDiagnosticsAndJdk = classes()
       .should()
       .onlyDependOnClassesThat()
       .resideInAnyPackage(

@@ -17,7 +17,7 @@ class BaseCommitTest {
   private static final String MAIN = "origin/main";
 
   @Test
-  void ofAPullRequestIsItsTargetBranch() {
+  void usesTargetBranchForPullRequest() {
     assertBase(MAIN, Map.of("GITHUB_BASE_REF", "main"));
     assertBase("origin/release/1", Map.of("CHANGE_TARGET", "release/1"));
     assertBase(MAIN, Map.of("SYSTEM_PULLREQUEST_TARGETBRANCH", "refs/heads/main"));
@@ -29,7 +29,7 @@ class BaseCommitTest {
 
   /** CI systems often build a pull request as a plain branch build. */
   @Test
-  void ofAnyOtherBranchIsTheDefaultOne(@TempDir Path directory) throws Exception {
+  void usesDefaultBranchForFeatureBranch(@TempDir Path directory) throws Exception {
     assertBase(MAIN, gitlab("feature", COMMIT));
     assertBase(MAIN, github(directory, "push", "feature"));
     assertBase(MAIN, github(directory, "workflow_dispatch", "feature"));
@@ -45,20 +45,20 @@ class BaseCommitTest {
   }
 
   @Test
-  void ofAPushToTheDefaultBranchIsTheCommitBefore(@TempDir Path directory) throws Exception {
+  void usesPreviousCommitForPushToDefaultBranch(@TempDir Path directory) throws Exception {
     assertBase(COMMIT, github(directory, "push", "main"));
     assertBase(COMMIT, gitlab("main", COMMIT));
     assertBase(COMMIT, Map.of("BRANCH_IS_PRIMARY", "true", "GIT_PREVIOUS_COMMIT", COMMIT));
   }
 
   @Test
-  void ofAMergeQueueIsTheCommitBefore(@TempDir Path directory) throws Exception {
+  void usesBaseShaForMergeQueue(@TempDir Path directory) throws Exception {
     assertBase("f".repeat(40), github(directory, "merge_group", "gh-readonly-queue/main/pr-1"));
   }
 
   /** The first build, or a build without a push, has no previous commit. */
   @Test
-  void ofADeployedCommitIsItself() {
+  void usesHeadWhenThereIsNoPreviousCommit() {
     assertBase("HEAD", gitlab("main", ZEROS));
     assertBase("HEAD", Map.of("BRANCH_IS_PRIMARY", "true"));
     assertBase("HEAD", Map.of("GITHUB_EVENT_NAME", "schedule"));
@@ -66,7 +66,7 @@ class BaseCommitTest {
 
   private static void assertBase(String expected, Map<String, String> environment) {
     assertEquals(Optional.of(expected), new BaseCommit(environment).find());
-    assertEquals(true, new BaseCommit(environment).isOnServer());
+    assertEquals(true, new BaseCommit(environment).isCiBuild());
   }
 
   private static Map<String, String> gitlab(String branch, String before) {
@@ -93,14 +93,14 @@ class BaseCommitTest {
   }
 
   @Test
-  void isUnknownWhereNoVariableNamesIt() {
+  void returnsEmptyWithoutBaseVariables() {
     Map<String, Boolean> isOnServer = Map.of(
         "PATH=/usr/bin", false, "CI=false", false, "CI=true", true, "JENKINS_URL=https://a", true);
     isOnServer.forEach((variable, expected) -> {
       String[] parts = variable.split("=", 2);
       Map<String, String> environment = Map.of(parts[0], parts[1]);
       assertEquals(Optional.empty(), new BaseCommit(environment).find());
-      assertEquals(expected, new BaseCommit(environment).isOnServer(), variable);
+      assertEquals(expected, new BaseCommit(environment).isCiBuild(), variable);
     });
   }
 }

@@ -12,7 +12,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 class ChangedFilesTest {
   @Test
-  void tellsTheOldTextOfEachFile() {
+  void parsesOldContentOfEachFile() {
     Map<String, Optional<String>> before = ChangedFiles.parse("""
         diff --git a/kafka/changed.yaml b/kafka/changed.yaml
         index e32e7f2..97d7a97 100644
@@ -48,7 +48,7 @@ class ChangedFilesTest {
 
   /** Checks the message for each way in which the Git comparison can fail. */
   @Test
-  void saysWhyItIsUnknown(@TempDir Path directory) throws Exception {
+  void reportsWhyComparisonFailed(@TempDir Path directory) throws Exception {
     Path clone = repository(directory.resolve("clone"));
     Path missing = directory.resolve("missing");
     Files.createDirectory(missing);
@@ -83,7 +83,7 @@ class ChangedFilesTest {
 
   /** Git before 2.30 does not support {@code git diff --merge-base}. */
   @Test
-  void comparesWithAnOldGit(@TempDir Path directory) throws Exception {
+  void worksWithOldGitVersions(@TempDir Path directory) throws Exception {
     Path clone = repository(directory.resolve("clone"));
     Path old = Files.writeString(directory.resolve("git"), """
         case " $* " in *" --merge-base "*|*" --end-of-options "*) exit 129;; esac

@@ -22,12 +22,12 @@ class GitCheckoutTest {
     "ssh://git@git.example:2222/a.git, ssh://git@git.example:2222/a.git",
     "ssh://git:secret@git.example/a.git, ssh://git@git.example/a.git"
   })
-  void hasNoCredentials(String written, String expected) {
+  void stripsCredentialsFromUrl(String written, String expected) {
     assertEquals(Optional.of(expected), GitCheckout.withoutCredentials(written));
   }
 
   @Test
-  void isNoPathOnThisMachine() {
+  void returnsEmptyForLocalPaths() {
     for (String path : new String[] {"/srv/git/a.git", "../a.git", "file:///srv/a.git", "C:\\a"}) {
       assertEquals(Optional.empty(), GitCheckout.withoutCredentials(path), path);
     }

@@ -22,7 +22,7 @@ class RunbookPageTest {
   private static final String DISK = "replace-a-disk";
 
   /** Matches the example cluster's names in runbook commands. */
-  private static final Pattern OF_DOCS = Pattern.compile(
+  private static final Pattern EXAMPLE_NAMES = Pattern.compile(
       "-n kafka\\b|namespace kafka\\b|kafka-k3s[.]kafka\\b|\\bkafka-[0-9]\\b|kafka-bootstrap|kafka-provision|(statefulset|deploy|secrets)/kafka\\b|cluster=kafka\\b|(cluster|namespace): kafka\\b");
 
   private static ManifestModel cluster(String bundle) throws IOException {
@@ -47,7 +47,7 @@ class RunbookPageTest {
 
   @ParameterizedTest
   @ValueSource(strings = {DISK, "running", "growing", "topics", "security", "protection"})
-  void everyNameIsThatOfTheCluster(String name) throws IOException {
+  void replacesAllExampleNames(String name) throws IOException {
     assertTrue(RunbookPage.isRunbook(name, page(name)));
     String own = page(name, "smallest", null);
     assertHas(own, "\n\nThis is for the cluster `kafka` in the namespace `kafka`.\n\n");
@@ -57,8 +57,8 @@ class RunbookPageTest {
     for (String bundle : List.of("secured", "cert-manager", "single")) {
       String text = page(name, bundle, null);
       assertFalse(
-          OF_DOCS.matcher(text).find(),
-          () -> OF_DOCS
+          EXAMPLE_NAMES.matcher(text).find(),
+          () -> EXAMPLE_NAMES
               .matcher(text)
               .results()
               .map(found -> text.substring(text.lastIndexOf('\n', found.start()) + 1, found.end()))
@@ -68,7 +68,7 @@ class RunbookPageTest {
   }
 
   @Test
-  void toolsOfASecuredClusterGetTheirOptions() throws IOException {
+  void addsClientConfigForSecuredCluster() throws IOException {
     assertHas(
         page(DISK, "secured", "orders-0"),
         """
@@ -80,12 +80,12 @@ class RunbookPageTest {
   }
 
   @Test
-  void theSecretOfTheCertificateIsThatOfTheCluster() throws IOException {
+  void usesClusterTlsSecretName() throws IOException {
     assertHas(page("security", "secured", null), "tls: {secret: orders-tls}");
   }
 
   @Test
-  void aProblemOfAControllerIsSolvedFromABroker() throws IOException {
+  void runsToolsInBrokerWhenControllerIsAffected() throws IOException {
     assertHas(
         page(DISK, "cert-manager", null),
         "exec events-brokers-0 -c kafka -- /opt/kafka/bin/kafka-topics.sh",
@@ -94,7 +94,7 @@ class RunbookPageTest {
   }
 
   @Test
-  void aClusterThatGrowsHasPodsThatDoNotExistYet() throws IOException {
+  void usesFuturePodNamesForSingleNodeCluster() throws IOException {
     assertHas(page("growing", "single", null), "-1` and `", "-2`");
   }
 }

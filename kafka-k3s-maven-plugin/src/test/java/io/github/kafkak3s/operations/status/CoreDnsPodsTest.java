@@ -35,23 +35,23 @@ class CoreDnsPodsTest {
   }
 
   @Test
-  void aReplicaOnAnotherNodeIsEnough() throws Exception {
+  void reportsNothingWhenReplicaRunsOnHealthyNode() throws Exception {
     assertEquals(Optional.empty(), problem(STALE, READY));
   }
 
   @Test
-  void kubectlPrintsNothingWithoutPods() throws Exception {
+  void reportsMissingCoreDnsPods() throws Exception {
     assertEquals(Optional.of("CoreDNS has no pod"), problem());
   }
 
   @Test
-  void theLastStateOnAFailedNodeIsStale() throws Exception {
+  void ignoresStaleReadinessOnFailedNode() throws Exception {
     assertEquals(Optional.of("CoreDNS ran only on node-3"), problem(STALE));
     assertEquals(Optional.of("CoreDNS ran only on node-3"), problem(TERMINATING, PENDING));
   }
 
   @Test
-  void aFailingPodIsNotReady() throws Exception {
+  void reportsCrashingPodAsNotReady() throws Exception {
     assertEquals(Optional.of("CoreDNS is not ready"), problem(FAILING));
   }
 }

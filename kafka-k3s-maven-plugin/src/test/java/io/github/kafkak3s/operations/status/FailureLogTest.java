@@ -18,7 +18,7 @@ class FailureLogTest {
   }
 
   @Test
-  void theErrorBeforeTheShutdown() {
+  void findsErrorLoggedBeforeShutdown() {
     assertReason("ClassNotFoundException: com.acme.Selector", """
         [2026-12-20 18:52:04,444] WARN [RaftManager id=0] Connection to node 2 could not be established. (org.apache.kafka.clients.NetworkClient)
         [2026-12-20 18:52:05,456] ERROR Exiting Kafka due to fatal exception during startup. (kafka.Kafka$)
@@ -31,7 +31,7 @@ class FailureLogTest {
   }
 
   @Test
-  void theExceptionOfKafkaAmongItsWrappers() {
+  void prefersKafkaExceptionOverWrappers() {
     assertReason("Socket server failed to bind to nowhere:9092: Unresolved address.", """
         [2026-12-21 03:30:26,270] ERROR Exiting Kafka due to fatal exception during startup. (kafka.Kafka$)
         java.lang.RuntimeException: Received a fatal error while waiting for all of the SocketServer Acceptors to be started
@@ -44,7 +44,7 @@ class FailureLogTest {
   }
 
   @Test
-  void theFirstErrorAndNotItsConsequences() {
+  void ignoresFollowUpErrors() {
     assertReason(
         "Class com.acme.Reporter cannot be found, because of ClassNotFoundException: com.acme.Reporter",
         """
@@ -56,7 +56,7 @@ class FailureLogTest {
   }
 
   @Test
-  void errorsBeforeKafkaStarts() {
+  void findsJvmAndShellErrors() {
     assertReason("Unrecognized VM option 'UseConcMarkSweepGC'", """
         Unrecognized VM option 'UseConcMarkSweepGC'
         Error: Could not create the Java Virtual Machine.
@@ -70,7 +70,7 @@ class FailureLogTest {
 
   /** Kafka 4.3.1 uses the voters from its metadata log, regardless of its configuration. */
   @Test
-  void theVotersOfTheLastElection() {
+  void readsVotersFromLastTransition() {
     assertEquals(List.of(0, 1, 2), new FailureLog("""
         [2026-12-22 10:44:03,319] INFO [RaftManager id=0] Completed transition to Unattached(epoch=0, voters=[0], electionTimeoutMs=1187) (org.apache.kafka.raft.QuorumState)
         [2026-12-22 10:45:04,332] INFO [RaftManager id=0] Completed transition to UnattachedState(epoch=0, leaderId=OptionalInt.empty, votedKey=Optional.empty, voters=[0, 1, 2], electionTimeoutMs=0) (org.apache.kafka.raft.QuorumState)
@@ -85,7 +85,7 @@ class FailureLogTest {
   }
 
   @Test
-  void aMissingLogHasNoReason() {
+  void returnsEmptyWhenLogIsUnavailable() {
     String none = "unable to retrieve container logs for containerd://7969";
     assertEquals(Optional.empty(), new FailureLog(none).reason());
     assertEquals(Optional.empty(), new FailureLog(none).lastLine());
@@ -93,7 +93,7 @@ class FailureLogTest {
 
   /** After a crash, the old process's session lasts 9 seconds, so a few rejections are normal. */
   @Test
-  void aRepeatedlyRejectedRegistrationIsAConflict() {
+  void reportsConflictAfterRepeatedRegistrationFailures() {
     String rejected = "[2026-12-21 17:21:55,751] INFO [BrokerLifecycleManager id=2] Unable to"
         + " register broker 2 because the controller returned error"
         + " DUPLICATE_BROKER_REGISTRATION (org.apache.kafka.server.BrokerLifecycleManager)\n";
@@ -115,7 +115,7 @@ class FailureLogTest {
         "-Xlogg:gc",
         "-Xlog:gc*:file=/none/gc.log"
       })
-  void aMistakeInTheOptionsOfTheJvm(String option) throws Exception {
+  void explainsInvalidJvmOption(String option) throws Exception {
     Process java = new ProcessBuilder(
             Path.of(System.getProperty("java.home"), "bin", "java").toString(), option, "-version")
         .redirectErrorStream(true)
@@ -124,7 +124,7 @@ class FailureLogTest {
     String reason = new FailureLog(log).reason().orElseThrow();
     String name = option.replaceFirst("^-X(X:\\+?)?", "").replaceFirst("[=:].*", "");
     assertTrue(reason.contains(name), log + reason);
-    String help = KnownError.in("kafka", reason, word -> word).orElseThrow().help();
+    String help = KnownError.match("kafka", reason, word -> word).orElseThrow().help();
     assertTrue(help.contains("jvmOptions") || help.contains("heap"), reason + help);
   }
 }

@@ -7,7 +7,7 @@ import org.junit.jupiter.api.Test;
 /** Tests the commands for an Argo CD Application. */
 class GitOpsTest {
   @Test
-  void anApplicationMayBeInAnotherNamespace() {
+  void supportsApplicationInAnotherNamespace() {
     GitOps usual = GitOps.ofApplication("kafka");
     assertEquals("kubectl -n argocd describe application kafka", usual.describe());
     assertEquals("argocd app sync kafka", usual.sync());

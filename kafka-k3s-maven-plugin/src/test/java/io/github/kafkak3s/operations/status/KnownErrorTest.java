@@ -20,7 +20,7 @@ class KnownErrorTest {
           + " sasl.oauthbearer.jwt.validator.class configuration encountered an error on configure(): ";
 
   @Test
-  void aSecretThatIsMissingIsNoFaultOfTheServer() {
+  void suggestsSecretsGoalForMissingSecret() {
     assertEquals(
         "run mvn kafka-k3s:secrets, which makes it and prints how to apply it",
         ClusterUnreachableException.of(QueryResult.none(
@@ -39,10 +39,10 @@ class KnownErrorTest {
         VALIDATOR + "java.io.IOException: Non 200 status code (503 Service Unavailable)",
         "The OAuth validator configuration encountered an error when initializing the VerificationKeyResolver"
       })
-  void aProviderOfTokensIsDown(String message) {
+  void recognizesUnreachableOauthProvider(String message) {
     assertEquals(
         "The OAuth provider does not respond, and Kafka fetches its keys at startup",
-        KnownError.in("kafka", message, word -> word).orElseThrow().what());
+        KnownError.match("kafka", message, word -> word).orElseThrow().what());
   }
 
   /**
@@ -50,7 +50,7 @@ class KnownErrorTest {
    * name is in a variable.
    */
   @Test
-  void theCausesOfTheTableAreThoseOfTheClasses() throws Exception {
+  void causesYamlMatchesNamesUsedInCode() throws Exception {
     StringBuilder code = new StringBuilder();
     try (Stream<Path> sources =
         Files.list(Path.of("src/main/java/io/github/kafkak3s/operations/status"))) {

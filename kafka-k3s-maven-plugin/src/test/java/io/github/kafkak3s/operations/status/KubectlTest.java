@@ -97,7 +97,7 @@ class KubectlTest {
 
   /** Each JVM started in a pod shares the broker's memory limit. */
   @Test
-  void oneBrokerRunsOneProgram() throws Exception {
+  void execsInOnlyOneBroker() throws Exception {
     CommittedManifests committed = StatesTest.committed("smallest");
     Status.of(committed, kubectl("state: healthy", committed), line -> {});
     List<String> pods = Files.readAllLines(directory.resolve("calls")).stream()
@@ -110,7 +110,7 @@ class KubectlTest {
 
   /** A pod may restart while it is being queried. */
   @Test
-  void anotherBrokerAnswersForOneThatHasJustEnded() throws Exception {
+  void fallsBackToNextBrokerWhenExecFails() throws Exception {
     CommittedManifests committed = StatesTest.committed("smallest");
     kubectl("state: well", committed);
     Kubectl kubectl = script(
@@ -125,7 +125,7 @@ class KubectlTest {
 
   /** The client properties are passed on stdin, so that no file remains in the pod. */
   @Test
-  void toolsPresentTheCertificateOfTheBroker() throws Exception {
+  void toolsUseBrokerCertificate() throws Exception {
     CommittedManifests committed = StatesTest.committed("secured");
     assertEquals(
         List.of(),
@@ -139,7 +139,7 @@ class KubectlTest {
    * Kafka's config providers reject the path of a certificate that is only mounted after a restart.
    */
   @Test
-  void toolsNameNoOtherCertificate() throws Exception {
+  void toolsAllowOnlyBrokerCertificatePath() throws Exception {
     CommittedManifests committed = StatesTest.committed("own-certificate");
     Status.of(committed, kubectl("state: well", committed), line -> {});
     String options = Files.readString(directory.resolve("stdin"));
@@ -162,7 +162,7 @@ class KubectlTest {
           error: context "x" does not exist | name one of kubectl config get-contexts
           Error from server (Forbidden): pods is forbidden: User "dev" cannot list resource "pods" in API group "" in the namespace "kafka" | ask for the role view
           """)
-  void anErrorOfKubectlHasARemedy(String error, String help) throws Exception {
+  void suggestsFixForKubectlError(String error, String help) throws Exception {
     CommittedManifests committed = StatesTest.committed("smallest");
     Files.writeString(directory.resolve("error"), error + "\n");
     Kubectl kubectl = script("#!/bin/sh\ncat \"$(dirname \"$0\")/error\" >&2; exit 1\n", committed);
@@ -179,18 +179,18 @@ class KubectlTest {
     kubectl("state: well", committed);
     Kubectl kubectl = script(KUBECTL.replace("cat log.txt", "sleep 999"), committed)
         .limitedTo(Duration.ofSeconds(1));
-    assertTrue(kubectl.log("kafka-0", "kafka", false).isLate());
+    assertTrue(kubectl.log("kafka-0", "kafka", false).isTimeout());
     Files.deleteIfExists(directory.resolve("calls"));
     assertEquals(
         "kubectl logs did not respond within 1 s",
         kubectl.log("kafka-1", "kafka", false).error());
-    assertTrue(kubectl.processorTime("kafka-2", "kafka").isLate());
+    assertTrue(kubectl.cpuStats("kafka-2", "kafka").isTimeout());
     assertFalse(Files.exists(directory.resolve("calls")));
   }
 
   /** The fake API server responds only after the first line has been printed. */
   @Test
-  void theFirstLineDoesNotWaitForTheApiServer() throws Exception {
+  void printsFirstLineBeforeApiServerResponds() throws Exception {
     CommittedManifests committed = StatesTest.committed("smallest");
     kubectl("state: well", committed);
     Kubectl kubectl = script(
@@ -206,7 +206,7 @@ class KubectlTest {
   }
 
   @Test
-  void kubectlMayBeAbsent() throws Exception {
+  void reportsMissingKubectl() throws Exception {
     CommittedManifests committed = StatesTest.committed("smallest");
     Kubectl absent = new Kubectl(directory.resolve("none").toString(), "", "");
     ClusterUnreachableException none = assertThrows(
@@ -217,7 +217,7 @@ class KubectlTest {
 
   /** Without a context, kubectl would connect to localhost. */
   @Test
-  void withoutAContextNoServerIsQueried() throws Exception {
+  void queriesNoServerWithoutContext() throws Exception {
     CommittedManifests committed = StatesTest.committed("smallest");
     Kubectl kubectl = script(
         "#!/bin/sh\necho \"$*\" >> \"$(dirname \"$0\")/calls\"\n"
@@ -232,7 +232,7 @@ class KubectlTest {
 
   /** A user may have permission to list only some kinds. */
   @Test
-  void anIncompleteAnswerIsUsed() throws Exception {
+  void continuesWhenSomeKindsAreForbidden() throws Exception {
     CommittedManifests committed = StatesTest.committed("smallest");
     kubectl("state: well", committed);
     Kubectl kubectl = script(

@@ -25,7 +25,7 @@ class PodDeletionTest {
   private int commands;
 
   @Test
-  void noOtherFileWritesSuchACommand() throws Exception {
+  void onlyPodDeletionBuildsDeleteAndRestartCommands() throws Exception {
     for (String directory : List.of("java", "resources")) {
       try (Stream<Path> sources =
           Files.list(Path.of("src/main", directory, "io/github/kafkak3s/operations/status"))) {
@@ -42,7 +42,7 @@ class PodDeletionTest {
   }
 
   @Test
-  void noHelpOfASavedStateDoesHarm(@TempDir Path directory) throws Exception {
+  void helpForSavedStatesDeletesNoRequiredPod(@TempDir Path directory) throws Exception {
     for (String name : SavedStatesTest.names()) {
       check(name, SavedStatesTest.committed(name, directory), SavedStatesTest.answers(name));
     }
@@ -54,7 +54,7 @@ class PodDeletionTest {
    * revision.
    */
   @Test
-  void noHelpOfAnyStateDoesHarm() throws Exception {
+  void helpForSimulatedStatesDeletesNoRequiredPod() throws Exception {
     CommittedManifests smallest = StatesTest.committed("smallest");
     int next = 0;
     for (YamlNode state : StatesTest.states()) {

@@ -60,7 +60,7 @@ class RolloutTest {
   }
 
   @Test
-  void waitsUntilEveryPodIsReadyAndNew() throws Exception {
+  void waitsUntilAllPodsAreReadyAndUpdated() throws Exception {
     assertTrue(isRolledOut("smallest", Duration.ofMinutes(5), NOTHING, ONE, ONE, OLD, ALL));
     assertEquals(
         List.of(
@@ -84,20 +84,20 @@ class RolloutTest {
   }
 
   @Test
-  void theTimeoutIncludesTheQueries() throws Exception {
+  void timeoutIncludesQueryTime() throws Exception {
     assertFalse(isRolledOut("smallest", Duration.ofSeconds(60), ONE));
     assertEquals(Instant.EPOCH.plusSeconds(55), clock.now());
   }
 
   @Test
-  void aStatefulSetThatIsScaledTo0IsNotRolledOut() throws Exception {
+  void statefulSetScaledToZeroIsNotRolledOut() throws Exception {
     String scaled = "{state: scaled, changes: {Pod/*: null, StatefulSet/kafka spec/replicas: 0}}";
     assertFalse(isRolledOut("smallest", Duration.ofSeconds(10), scaled));
     assertEquals(List.of("Waiting for StatefulSet kafka (0 of 3 pods)"), lines);
   }
 
   @Test
-  void aStoppedClusterIsRolledOut() throws Exception {
+  void stoppedClusterCountsAsRolledOut() throws Exception {
     assertTrue(isRolledOut("stopped", Duration.ofSeconds(10), ALL));
   }
 

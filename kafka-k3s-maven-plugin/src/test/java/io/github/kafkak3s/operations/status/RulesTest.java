@@ -15,7 +15,7 @@ import org.junit.jupiter.api.Test;
 
 class RulesTest {
   @Test
-  void everyRuleThatIsNamedHasAPage() throws Exception {
+  void everyReferencedRuleHasAPage() throws Exception {
     TreeSet<String> named = new TreeSet<>();
     for (String directory : List.of("java", "resources")) {
       try (Stream<Path> sources =

@@ -65,7 +65,8 @@ class SavedStatesTest {
           starved-2min           | WARNING | too little CPU time | kubectl top pods
           two-disks-lost         | ERROR   | 2 of 3 controllers have lost their disks | docs/replace-a-disk.md
           """)
-  void theCauseComesFirst(String name, String severity, String what, String help) throws Exception {
+  void reportsRootCauseFirst(String name, String severity, String what, String help)
+      throws Exception {
     Problem first = Status.of(committed(name, directory), answers(name), line -> {})
         .problems()
         .get(0);
@@ -75,7 +76,7 @@ class SavedStatesTest {
   }
 
   @Test
-  void allMessages() throws Exception {
+  void messagesMatchGoldenFile() throws Exception {
     StringBuilder messages = new StringBuilder();
     for (String name : names()) {
       messages.append(StateCase.text(name, committed(name, directory), answers(name)));

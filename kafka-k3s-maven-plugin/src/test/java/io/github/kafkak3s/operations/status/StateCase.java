@@ -53,7 +53,7 @@ final class StateCase implements ClusterQueries {
   private static final String YOUNG = "2026-12-20T18:40:00Z";
 
   /** The keys that still apply after the cluster has recovered from a state. */
-  private static final Set<String> SIGNS = Set.of("at", "events", "log");
+  private static final Set<String> LINGERING_KEYS = Set.of("at", "events", "log");
 
   private final List<YamlNode> states;
   private final boolean isPast;
@@ -104,7 +104,7 @@ final class StateCase implements ClusterQueries {
   /** Returns a key's value from the first state that has it, or null. */
   private YamlNode at(String key) {
     return states.stream()
-        .filter(state -> state.at(key) != null && (!isPast || SIGNS.contains(key)))
+        .filter(state -> state.at(key) != null && (!isPast || LINGERING_KEYS.contains(key)))
         .findFirst()
         .map(state -> state.at(key))
         .orElse(null);
@@ -392,7 +392,7 @@ final class StateCase implements ClusterQueries {
   }
 
   @Override
-  public QueryResult processorTime(String pod, String container) {
+  public QueryResult cpuStats(String pod, String container) {
     return new QueryResult(text("cpu"), "");
   }
 

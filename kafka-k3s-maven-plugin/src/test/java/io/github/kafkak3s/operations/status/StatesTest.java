@@ -24,7 +24,7 @@ class StatesTest {
    * Transient states: a pod that is starting, pulling its image, terminating or catching up on
    * partitions.
    */
-  private static final List<String> HEALED_BY_TIME = List.of(
+  private static final List<String> TRANSIENT_STATES = List.of(
       "{at: [%1$s], kafka: {state: {running: {startedAt: '2026-12-20T18:44:00Z'}}}}",
       "{at: [%1$s], format: {state: {waiting: {reason: PodInitializing}}},"
           + " events: [{reason: Pulling, time: '2026-12-20T18:44:00Z', message: Pulling}]}",
@@ -35,7 +35,7 @@ class StatesTest {
           + " message: 'Readiness probe failed: %1$s copies 6 of 56 partitions'}]}");
 
   @Test
-  void theCauseComesFirst() throws Exception {
+  void messagesMatchGoldenFile() throws Exception {
     Path cases = CaseFiles.group("status");
     StringBuilder messages = new StringBuilder();
     for (YamlNode state : states()) {
@@ -51,7 +51,7 @@ class StatesTest {
 
   /** Each error must still be reported while another pod is in a transient state. */
   @Test
-  void noInfoHidesAnError() throws Exception {
+  void transientStatesDoNotHideErrors() throws Exception {
     CommittedManifests committed = committed("smallest");
     List<String> hidden = new ArrayList<>();
     int next = 0;
@@ -65,7 +65,7 @@ class StatesTest {
         continue;
       }
       YamlNode info =
-          YamlNodes.of(HEALED_BY_TIME.get(next++ % HEALED_BY_TIME.size()).formatted(pod.get()));
+          YamlNodes.of(TRANSIENT_STATES.get(next++ % TRANSIENT_STATES.size()).formatted(pod.get()));
       List<Problem> together = new StateCase(committed, state, info).problems();
       new StateCase(committed, state)
           .problems().stream()
@@ -89,7 +89,7 @@ class StatesTest {
 
   /** Ensures that {@code failOn=error} catches every outage. */
   @Test
-  void eachOutageIsAnError() throws Exception {
+  void reportsEveryOutageAsError() throws Exception {
     Pattern outage =
         Pattern.compile("clients cannot write(?!: the cluster (is )?stop)|only connected");
     for (String state :
@@ -100,7 +100,7 @@ class StatesTest {
 
   /** Events and logs remain for an hour after recovery, and must not be reported as problems. */
   @Test
-  void noSignOutlivesItsCause() throws Exception {
+  void ignoresOldEventsAndLogsAfterRecovery() throws Exception {
     List<String> outlived = new ArrayList<>();
     for (YamlNode state : states()) {
       String bundle = state.textAt("bundle");
@@ -120,8 +120,8 @@ class StatesTest {
   static CommittedManifests committed(String name) throws Exception {
     Path own = CaseFiles.group("status").resolve(name);
     Path deploy = switch (name) {
-      case "grown" -> GoldenBundles.grown();
-      case "grown-brokers" -> GoldenBundles.grown("""
+      case "grown" -> GoldenBundles.scaledUp();
+      case "grown-brokers" -> GoldenBundles.scaledUp("""
           controllers: {roles: [controller], firstNodeId: 0, replicas: 3, storage: {size: 1Gi}},
               brokers: {roles: [broker], firstNodeId: 100, replicas: %s, storage: {size: 10Gi}}""");
       default -> Files.exists(own) ? own : GoldenBundles.deploy(name);

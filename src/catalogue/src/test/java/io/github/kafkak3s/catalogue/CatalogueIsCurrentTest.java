@@ -12,14 +12,14 @@ class CatalogueIsCurrentTest {
   private final Path data = Path.of(System.getProperty("data"));
 
   @Test
-  void optionsAreKafkas() throws IOException {
+  void serverOptionsMatchKafka() throws IOException {
     assertEquals(
         ExtractOptions.options(data, System.getProperty("kafka")).text(),
         Files.readString(data.resolve("options.tsv")));
   }
 
   @Test
-  void clientOptionsAreKafkas() throws IOException {
+  void clientOptionsMatchKafka() throws IOException {
     Path file = data.resolve("client-options.tsv");
     OptionTable table = new OptionTable(Files.readAllLines(data.resolve("options.tsv")));
     assertEquals(

@@ -31,7 +31,7 @@ class ReleaseFactsTest {
   }
 
   @Test
-  void formatsWithThisMetadataVersion() {
+  void defaultMetadataVersionMatchesKafka() {
     assertEquals(release.metadataVersion(), KafkaDefinitions.metadataVersion().toString());
   }
 
@@ -39,7 +39,7 @@ class ReleaseFactsTest {
    * Valid versions range from 3.3-IV3, which all releases accept, to the latest production version.
    */
   @Test
-  void formatsWithTheseMetadataVersionsOnly() {
+  void acceptsOnlyProductionMetadataVersions() {
     List<String> all =
         KafkaDefinitions.metadataVersionsByAge().stream().map(Object::toString).toList();
     int oldest = all.indexOf("3.3-IV3");
@@ -66,7 +66,7 @@ class ReleaseFactsTest {
 
   /** Excludes kraft.version, which stays at 0 in clusters with static voters. */
   @Test
-  void newClustersHaveTheseFeatures() {
+  void defaultFeatureLevelsMatchKafka() {
     SortedMap<String, Integer> levels = new TreeMap<>();
     levels.put("metadata.version", KafkaDefinitions.metadataLevel());
     for (String feature : List.of(
@@ -88,7 +88,7 @@ class ReleaseFactsTest {
    * The image's wrapper writes log4j2.yaml if this class exists, and log4j.properties otherwise.
    */
   @Test
-  void logsByItsLog4j() {
+  void log4jVersionMatchesKafka() {
     String yaml = "/kafka/docker/Log4jConfiguration.class";
     assertEquals(release.has(Threshold.LOG4J2), getClass().getResource(yaml) != null);
   }

@@ -22,7 +22,7 @@ import org.junit.jupiter.api.Test;
  * cross-property checks reject exactly the values that {@code KafkaConfig} rejects.
  */
 class StartChecksTest {
-  private static final Map<String, String> SOUND = Map.of(
+  private static final Map<String, String> VALID_CONFIG = Map.of(
       "process.roles", "broker,controller",
       "node.id", "0",
       "controller.quorum.voters", "0@127.0.0.1:9093",
@@ -50,24 +50,24 @@ class StartChecksTest {
    * Excluded properties: the IDs have their own rules, KK3018 checks the lag time, and Kafka 4.0
    * removed the offsets acks setting.
    */
-  private static final Set<String> ELSEWHERE = Set.of(
+  private static final Set<String> EXCLUDED = Set.of(
       "node.id", "broker.id", "replica.lag.time.max.ms", "offsets.commit.required.acks");
 
   private final OptionCatalogue catalogue =
       OptionCatalogue.of(KafkaReleases.find(System.getProperty("kafka")).orElseThrow());
 
   @Test
-  void refusesWhatKafkaRefuses() {
-    assertTrue(kafkaAccepts(SOUND));
+  void rejectsSameValuesAsKafka() {
+    assertTrue(kafkaAccepts(VALID_CONFIG));
     List<String> wrong = new ArrayList<>();
     int refused = 0;
     for (KafkaOption option : catalogue.options(OptionKind.BROKER)) {
       for (Long number : NUMBERS) {
         String text = number.toString();
-        if (!option.isNumber() || ELSEWHERE.contains(option.name()) || option.problem(text).isPresent()) {
+        if (!option.isNumber() || EXCLUDED.contains(option.name()) || option.problem(text).isPresent()) {
           continue;
         }
-        Map<String, String> options = new HashMap<>(SOUND);
+        Map<String, String> options = new HashMap<>(VALID_CONFIG);
         options.put(option.name(), text);
         boolean accepts = kafkaAccepts(options);
         refused += accepts ? 0 : 1;

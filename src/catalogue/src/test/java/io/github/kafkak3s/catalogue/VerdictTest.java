@@ -169,17 +169,17 @@ class VerdictTest {
       OptionCatalogue.of(KafkaReleases.find(System.getProperty("kafka")).orElseThrow());
 
   @Test
-  void brokerOptions() {
+  void brokerValidationMatchesKafka() {
     compare(OptionKind.BROKER, KafkaDefinitions.broker());
   }
 
   @Test
-  void topicOptions() {
+  void topicValidationMatchesKafka() {
     compare(OptionKind.TOPIC, KafkaDefinitions.topic());
   }
 
   @Test
-  void groupOptions() {
+  void groupValidationMatchesKafka() {
     Optional<ConfigDef> groups = KafkaDefinitions.group();
     assertEquals(groups.isEmpty(), catalogue.names(OptionKind.GROUP).isEmpty());
     groups.ifPresent(definition -> compare(OptionKind.GROUP, definition));

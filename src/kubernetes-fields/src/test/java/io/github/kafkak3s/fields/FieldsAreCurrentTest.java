@@ -10,7 +10,7 @@ import org.junit.jupiter.api.Test;
 /** Tests that the committed field list matches the Kubernetes client's models. */
 class FieldsAreCurrentTest {
   @Test
-  void fieldsAreKubernetes() throws IOException, ReflectiveOperationException {
+  void fieldsMatchKubernetesModels() throws IOException, ReflectiveOperationException {
     assertEquals(ExtractFields.text(), Files.readString(Path.of(System.getProperty("data"))));
   }
 }

@@ -65,9 +65,9 @@ final class ClientRequests {
       case "group" -> List.of(group(arguments.get(0), end));
       case "transaction" -> List.of(transaction(arguments.get(0), end));
       case "refusal" -> List.of(refusal(arguments.get(0), arguments.get(1), end));
-      case "traffic" -> begin(arguments);
+      case "traffic" -> startTraffic(arguments);
       case "stop" -> List.of(List.of(traffic().stop(end)));
-      case "verify" -> traffic().all(end);
+      case "verify" -> traffic().readAllPartitions(end);
       default -> throw new IllegalArgumentException(verb);
     };
   }
@@ -89,7 +89,7 @@ final class ClientRequests {
     return traffic;
   }
 
-  private int left(long end) {
+  private int remainingMillis(long end) {
     return (int) Math.max(1, Math.min(REQUEST_TIMEOUT_MS, end - client.now()));
   }
 
@@ -97,7 +97,7 @@ final class ClientRequests {
   private List<List<Object>> cluster(long end) throws Exception {
     List<List<Object>> rows = new ArrayList<>();
     for (Node node : admin()
-        .describeCluster(new DescribeClusterOptions().timeoutMs(left(end)))
+        .describeCluster(new DescribeClusterOptions().timeoutMs(remainingMillis(end)))
         .nodes()
         .get()) {
       rows.add(List.of(node.id(), node.host(), node.port(), problem(node)));
@@ -114,7 +114,7 @@ final class ClientRequests {
       socket.connect(address, 1_000);
       return "";
     } catch (IOException e) {
-      return RehearsalClient.words(e);
+      return RehearsalClient.describe(e);
     }
   }
 
@@ -124,7 +124,7 @@ final class ClientRequests {
    */
   private List<List<Object>> quorum(long end) throws Exception {
     QuorumInfo quorum = admin()
-        .describeMetadataQuorum(new DescribeMetadataQuorumOptions().timeoutMs(left(end)))
+        .describeMetadataQuorum(new DescribeMetadataQuorumOptions().timeoutMs(remainingMillis(end)))
         .quorumInfo()
         .get();
     List<List<Object>> rows = new ArrayList<>();
@@ -147,12 +147,14 @@ final class ClientRequests {
             name, Optional.of(partitions), factor < 0 ? Optional.empty() : Optional.of(factor))
         .configs(options);
     create(topic, end);
-    TopicDescription made = again(end, () -> described(name, end));
+    TopicDescription made = retryUntil(end, () -> described(name, end));
     ConfigResource resource = new ConfigResource(ConfigResource.Type.TOPIC, name);
-    Map<ConfigResource, Config> configs = again(
+    Map<ConfigResource, Config> configs = retryUntil(
         end,
-        () ->
-            admin().describeConfigs(List.of(resource)).all().get(left(end), TimeUnit.MILLISECONDS));
+        () -> admin()
+            .describeConfigs(List.of(resource))
+            .all()
+            .get(remainingMillis(end), TimeUnit.MILLISECONDS));
     ConfigEntry minIsr = configs.get(resource).get("min.insync.replicas");
     int replicas = made.partitions().get(0).replicas().size();
     return List.of(made.partitions().size(), replicas, minIsr.value(), minIsr.source());
@@ -162,28 +164,28 @@ final class ClientRequests {
     TopicDescription topic = admin()
         .describeTopics(List.of(name))
         .allTopicNames()
-        .get(left(end), TimeUnit.MILLISECONDS)
+        .get(remainingMillis(end), TimeUnit.MILLISECONDS)
         .get(name);
     if (topic.partitions().stream().anyMatch(each -> each.leader() == null)) {
-      throw new NotYet("a partition has no leader");
+      throw new TemporaryFailure("a partition has no leader");
     }
     return topic;
   }
 
   /** Marks a temporary error as retriable when Kafka's own exception type is not. */
-  private static final class NotYet extends RetriableException {
+  private static final class TemporaryFailure extends RetriableException {
     private static final long serialVersionUID = 1;
 
-    NotYet(String message) {
+    TemporaryFailure(String message) {
       super(message);
     }
   }
 
   private void create(NewTopic topic, long end) throws Exception {
-    again(end, () -> {
+    retryUntil(end, () -> {
       try {
         admin()
-            .createTopics(List.of(topic), new CreateTopicsOptions().timeoutMs(left(end)))
+            .createTopics(List.of(topic), new CreateTopicsOptions().timeoutMs(remainingMillis(end)))
             .all()
             .get();
       } catch (ExecutionException e) {
@@ -202,14 +204,14 @@ final class ClientRequests {
   private List<Object> control(String name, long end) throws Exception {
     long asked = client.now();
     NewTopic topic = new NewTopic(name, Optional.of(1), Optional.of((short) 1));
-    again(end, () -> {
+    retryUntil(end, () -> {
       try {
         create(topic, end);
         return topic;
       } catch (ExecutionException e) {
         // A newly active controller treats each broker as fenced until it sends a heartbeat.
         if (e.getCause() instanceof InvalidReplicationFactorException) {
-          throw new NotYet(RehearsalClient.words(e));
+          throw new TemporaryFailure(RehearsalClient.describe(e));
         }
         throw e;
       }
@@ -225,12 +227,13 @@ final class ClientRequests {
     Properties options = RehearsalClient.read(Path.of(file));
     try (Admin other = Admin.create(options)) {
       other
-          .describeTopics(List.of(topic), new DescribeTopicsOptions().timeoutMs(left(end)))
+          .describeTopics(
+              List.of(topic), new DescribeTopicsOptions().timeoutMs(remainingMillis(end)))
           .allTopicNames()
           .get();
       return List.of("", "");
     } catch (ExecutionException e) {
-      return List.of(e.getCause().getClass().getSimpleName(), RehearsalClient.words(e));
+      return List.of(e.getCause().getClass().getSimpleName(), RehearsalClient.describe(e));
     }
   }
 
@@ -274,7 +277,7 @@ final class ClientRequests {
   }
 
   /** Starts producing and consuming. Each argument has the form {@code topic=partitionCount}. */
-  private synchronized List<List<Object>> begin(List<String> topics) {
+  private synchronized List<List<Object>> startTraffic(List<String> topics) {
     Map<String, String> counts = RehearsalClient.pairs(topics);
     List<TopicPartition> partitions = new ArrayList<>();
     counts.forEach((topic, count) -> {
@@ -283,12 +286,12 @@ final class ClientRequests {
       }
     });
     admin();
-    watch.see(counts.keySet());
+    watch.watchTopics(counts.keySet());
     traffic = new ClientTraffic(client, partitions);
     return List.of();
   }
 
-  private <T> T again(long end, Callable<T> attempt) throws Exception {
+  private <T> T retryUntil(long end, Callable<T> attempt) throws Exception {
     while (true) {
       try {
         return attempt.call();

@@ -56,7 +56,7 @@ final class ClientTraffic {
         task.run();
       } catch (RuntimeException e) {
         e.printStackTrace();
-        client.says("ended", name, RehearsalClient.words(e));
+        client.emit("ended", name, RehearsalClient.describe(e));
       }
     });
   }
@@ -81,22 +81,27 @@ final class ClientTraffic {
   private void send(KafkaProducer<Long, Long> producer, TopicPartition partition, long number) {
     long sent = client.now();
     waiting.incrementAndGet();
-    client.says("sent", partition, number, sent);
+    client.emit("sent", partition, number, sent);
     try {
       producer.send(
           new ProducerRecord<>(partition.topic(), partition.partition(), null, number),
           (metadata, thrown) -> {
             if (thrown == null) {
-              client.says("acked", partition, number, sent, client.now());
+              client.emit("acked", partition, number, sent, client.now());
             } else {
-              client.says(
-                  "failed", partition, number, sent, client.now(), RehearsalClient.words(thrown));
+              client.emit(
+                  "failed",
+                  partition,
+                  number,
+                  sent,
+                  client.now(),
+                  RehearsalClient.describe(thrown));
             }
             waiting.decrementAndGet();
           });
     } catch (KafkaException e) {
       waiting.decrementAndGet();
-      client.says("failed", partition, number, sent, client.now(), RehearsalClient.words(e));
+      client.emit("failed", partition, number, sent, client.now(), RehearsalClient.describe(e));
     }
   }
 
@@ -106,7 +111,7 @@ final class ClientTraffic {
       consumer.seekToBeginning(partitions);
       while (true) {
         for (ConsumerRecord<Long, Long> each : poll(consumer)) {
-          client.says("read", partition(each), each.value(), client.now());
+          client.emit("read", partition(each), each.value(), client.now());
         }
       }
     }
@@ -125,7 +130,7 @@ final class ClientTraffic {
             if (missing.remove(partition(each))) {
               // Read each partition only once per round.
               consumer.pause(List.of(partition(each)));
-              client.says("found", partition(each), asked, client.now());
+              client.emit("found", partition(each), asked, client.now());
             }
           }
         }
@@ -158,7 +163,7 @@ final class ClientTraffic {
    * record numbers found as ranges (such as {@code 0-17,19-19}) and the read error, if any. The
    * time is split between partitions, so an unreadable partition cannot use it all.
    */
-  List<List<Object>> all(long end) {
+  List<List<Object>> readAllPartitions(long end) {
     List<List<Object>> rows = new ArrayList<>();
     for (TopicPartition partition : partitions) {
       TreeSet<Long> found = new TreeSet<>();
@@ -183,7 +188,7 @@ final class ClientTraffic {
       }
       return "";
     } catch (KafkaException e) {
-      return RehearsalClient.words(e);
+      return RehearsalClient.describe(e);
     }
   }
 

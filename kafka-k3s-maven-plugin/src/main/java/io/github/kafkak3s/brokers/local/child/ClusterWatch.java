@@ -36,25 +36,25 @@ final class ClusterWatch {
   ClusterWatch(RehearsalClient client, Admin admin) {
     this.client = client;
     this.admin = admin;
-    run("drill-quorum", this::seeQuorum);
+    run("drill-quorum", this::pollQuorum);
   }
 
   /** Starts polling the partitions of the given topics. */
-  void see(Collection<String> topics) {
+  void watchTopics(Collection<String> topics) {
     List<String> names = List.copyOf(topics);
-    run("drill-topics", () -> seeTopics(names));
+    run("drill-topics", () -> pollTopics(names));
   }
 
   /** A query that runs repeatedly. */
-  private interface Look {
-    void look() throws Exception;
+  private interface Poll {
+    void poll() throws Exception;
   }
 
-  private static void run(String name, Look look) {
+  private static void run(String name, Poll look) {
     RehearsalClient.background(name, () -> {
       while (true) {
         try {
-          look.look();
+          look.poll();
           Thread.sleep(PAUSE_MS);
         } catch (Exception e) {
           // Keep the last known state: requests are expected to fail while brokers are down.
@@ -64,7 +64,7 @@ final class ClusterWatch {
     });
   }
 
-  private void seeQuorum() throws Exception {
+  private void pollQuorum() throws Exception {
     long asked = client.now();
     int leader = -1;
     try {
@@ -73,25 +73,25 @@ final class ClusterWatch {
           .quorumInfo()
           .get();
       leader = quorum.leaderId();
-      if (isFollowed(quorum)) {
-        client.says("followed", asked);
+      if (areVotersCaughtUp(quorum)) {
+        client.emit("followed", asked);
       }
     } catch (java.util.concurrent.ExecutionException e) {
       // The quorum has no reachable leader.
     }
-    if (isNews("", leader)) {
-      client.says("quorum", client.now(), leader);
+    if (updateState("", leader)) {
+      client.emit("quorum", client.now(), leader);
     }
   }
 
-  private static boolean isFollowed(QuorumInfo quorum) {
+  private static boolean areVotersCaughtUp(QuorumInfo quorum) {
     LongSummaryStatistics ends = quorum.voters().stream()
         .mapToLong(QuorumInfo.ReplicaState::logEndOffset)
         .summaryStatistics();
     return ends.getMin() == ends.getMax();
   }
 
-  private void seeTopics(List<String> names) throws Exception {
+  private void pollTopics(List<String> names) throws Exception {
     Collection<TopicDescription> topics = admin
         .describeTopics(
             TopicCollection.ofTopicNames(names), new DescribeTopicsOptions().timeoutMs(TIMEOUT_MS))
@@ -103,8 +103,8 @@ final class ClusterWatch {
       for (TopicPartitionInfo each : topic.partitions()) {
         String name = topic.name() + "-" + each.partition();
         int leader = each.leader() == null ? -1 : each.leader().id();
-        if (isNews(name, List.of(leader, ids(each.replicas()), ids(each.isr())))) {
-          client.says("partition", now, name, leader, ids(each.replicas()), ids(each.isr()));
+        if (updateState(name, List.of(leader, ids(each.replicas()), ids(each.isr())))) {
+          client.emit("partition", now, name, leader, ids(each.replicas()), ids(each.isr()));
         }
       }
     }
@@ -115,7 +115,7 @@ final class ClusterWatch {
   }
 
   /** Stores the state of the quorum or a partition, and returns whether it changed. */
-  private boolean isNews(String key, Object state) {
+  private boolean updateState(String key, Object state) {
     return !state.equals(last.put(key, state));
   }
 }

@@ -23,7 +23,7 @@ public final class ParentWatch {
     InputStream parent = System.in;
     PipedOutputStream words = new PipedOutputStream();
     System.setIn(new PipedInputStream(words, BUFFER));
-    Thread watch = new Thread(() -> haltWhenAlone(parent, words), "parent-watch");
+    Thread watch = new Thread(() -> haltWhenParentExits(parent, words), "parent-watch");
     watch.setDaemon(true);
     watch.start();
     try {
@@ -35,7 +35,7 @@ public final class ParentWatch {
     }
   }
 
-  private static void haltWhenAlone(InputStream parent, OutputStream words) {
+  private static void haltWhenParentExits(InputStream parent, OutputStream words) {
     try {
       byte[] buffer = new byte[BUFFER];
       for (int count = parent.read(buffer); count >= 0; count = parent.read(buffer)) {

@@ -72,17 +72,17 @@ public final class RehearsalClient {
       long end = now() + Long.parseLong(request[1]);
       List<String> arguments = Arrays.asList(request).subList(3, request.length);
       for (List<Object> row : requests.answer(request[2], arguments, end)) {
-        says("=\t" + number, row.toArray());
+        emit("=\t" + number, row.toArray());
       }
-      says(".", number);
+      emit(".", number);
     } catch (Exception e) {
       e.printStackTrace();
-      says("!", number, words(e));
+      emit("!", number, describe(e));
     }
   }
 
   /** Returns the class name and message of an exception, unwrapping {@code ExecutionException}. */
-  static String words(Throwable thrown) {
+  static String describe(Throwable thrown) {
     Throwable cause = thrown;
     while (cause instanceof java.util.concurrent.ExecutionException && cause.getCause() != null) {
       cause = cause.getCause();
@@ -104,7 +104,7 @@ public final class RehearsalClient {
     return (System.nanoTime() - begin) / 1_000_000;
   }
 
-  void says(String word, Object... fields) {
+  void emit(String word, Object... fields) {
     StringBuilder line = new StringBuilder(word);
     for (Object field : fields) {
       line.append('\t').append(String.valueOf(field).replaceAll("\\s+", " "));

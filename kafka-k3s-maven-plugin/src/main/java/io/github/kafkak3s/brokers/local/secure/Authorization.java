@@ -30,13 +30,13 @@ record Authorization(Authorizer authorizer) {
     return authorizer.isSet() && !authorizer.options().flag(Authorizer.EVERYONE).orElse(false);
   }
 
-  private List<String> written() {
+  private List<String> configuredSuperUsers() {
     return authorizer.superUsers().orElse(List.of());
   }
 
   /** Returns the configured super users in order, without the {@code User:} prefix. */
   List<String> superUsers() {
-    return written().stream()
+    return configuredSuperUsers().stream()
         .filter(user -> user.startsWith(USER))
         .map(user -> user.substring(USER.length()))
         .toList();
@@ -67,7 +67,7 @@ record Authorization(Authorizer authorizer) {
    * @param certificate the subject of the Kafka node's certificate, if it has one
    * @param forClients the listeners of all brokers that the client may connect to
    */
-  void admit(
+  void addTestClientAsSuperUser(
       List<ListenerSecurity> listeners,
       Optional<X500Principal> certificate,
       List<ListenerSecurity> forClients,
@@ -75,7 +75,7 @@ record Authorization(Authorizer authorizer) {
     if (!isRestricted()) {
       return;
     }
-    Set<String> users = new LinkedHashSet<>(written());
+    Set<String> users = new LinkedHashSet<>(configuredSuperUsers());
     if (authorizer.superUsers().isEmpty()) {
       listeners.forEach(
           listener -> peer(listener, certificate).ifPresent(name -> users.add(USER + name)));
@@ -86,7 +86,7 @@ record Authorization(Authorizer authorizer) {
       }
     }
     String text = String.join(";", users);
-    if (!users.equals(new LinkedHashSet<>(written()))) {
+    if (!users.equals(new LinkedHashSet<>(configuredSuperUsers()))) {
       replaced.put(Authorizer.SUPER_USERS, text, text, "the client of this run is a super user");
     }
   }
@@ -112,7 +112,7 @@ record Authorization(Authorizer authorizer) {
     if (mechanism.isPresent()) {
       return Optional.of(peer(listener, mechanism.get()));
     }
-    return listener.use() != ListenerSecurity.Use.CLIENTS && listener.isByCertificate()
+    return listener.use() != ListenerSecurity.Use.CLIENTS && listener.acceptsClientCertificate()
         ? certificate.flatMap(listener.rules()::name)
         : Optional.empty();
   }
@@ -120,7 +120,7 @@ record Authorization(Authorizer authorizer) {
   /**
    * Returns whether a test client can authenticate on a listener but is denied for lack of an ACL.
    */
-  boolean shutsOut(ListenerSecurity listener, String client) {
+  boolean deniesClient(ListenerSecurity listener, String client) {
     Optional<String> principal = principal(listener, client);
     return isRestricted()
         && listener.isAuthenticated()
@@ -136,7 +136,7 @@ record Authorization(Authorizer authorizer) {
     if (listener.isSasl()) {
       return Optional.of(client);
     }
-    return listener.isByCertificate()
+    return listener.acceptsClientCertificate()
         ? listener.rules().subjectWith(client).flatMap(listener.rules()::name)
         : Optional.of(ANONYMOUS);
   }

@@ -46,7 +46,7 @@ record Clients(Authority authority, UnaryOperator<String> passwords, SecretFiles
       refused.add(new RefusedClient(
           "a wrong password", listener.name(), file, "SaslAuthenticationException"));
     }
-    if (listener.asksForCertificate()) {
+    if (listener.requiresClientCertificate()) {
       Path file = write(listener, "foreign", client, bootstrap, authority.another(), "");
       refused.add(new RefusedClient(
           "a certificate from an untrusted CA",
@@ -54,7 +54,8 @@ record Clients(Authority authority, UnaryOperator<String> passwords, SecretFiles
           file,
           "SslAuthenticationException"));
     }
-    if (new Authorization(listener.options()).shutsOut(listener, TestCredentials.UNAUTHORIZED)) {
+    if (new Authorization(listener.options())
+        .deniesClient(listener, TestCredentials.UNAUTHORIZED)) {
       Path file = accepted(listener, TestCredentials.UNAUTHORIZED, bootstrap);
       refused.add(
           new RefusedClient("no ACL", listener.name(), file, "TopicAuthorizationException"));

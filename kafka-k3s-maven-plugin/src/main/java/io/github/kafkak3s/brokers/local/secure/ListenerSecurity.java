@@ -101,12 +101,12 @@ record ListenerSecurity(
   }
 
   /** Returns whether clients can authenticate with a certificate. */
-  boolean isByCertificate() {
-    return asksForCertificate() || certificate() == ClientCertificate.REQUESTED;
+  boolean acceptsClientCertificate() {
+    return requiresClientCertificate() || certificate() == ClientCertificate.REQUESTED;
   }
 
   /** Returns whether a client certificate is required. */
-  boolean asksForCertificate() {
+  boolean requiresClientCertificate() {
     return certificate() == ClientCertificate.REQUIRED;
   }
 
@@ -118,7 +118,7 @@ record ListenerSecurity(
 
   /** Returns whether clients are authenticated. */
   boolean isAuthenticated() {
-    return isSasl() || isByCertificate();
+    return isSasl() || acceptsClientCertificate();
   }
 
   /** Returns the listener's {@code ssl.principal.mapping.rules}. */

@@ -63,7 +63,8 @@ record Providers(KafkaNode node, ReplacedOptions replaced, SecretFiles files) {
   private void check(NodeOption fact, List<String> providers, List<ListenerSecurity> leftOut)
       throws LocalException {
     Optional<Reference> missing = Placeholders.in(fact.raw()).stream()
-        .filter(reference -> providers.contains(reference.provider()) && !isHere(reference))
+        .filter(reference ->
+            providers.contains(reference.provider()) && !isResolvableLocally(reference))
         .findFirst();
     boolean isOfSecret =
         fact.value().isEmpty() && fact.variable().filter(Variable::isSecret).isPresent();
@@ -80,7 +81,7 @@ record Providers(KafkaNode node, ReplacedOptions replaced, SecretFiles files) {
   }
 
   /** Returns whether a config provider can resolve a reference locally. */
-  private boolean isHere(Reference reference) {
+  private boolean isResolvableLocally(Reference reference) {
     String path = reference.name().substring(0, Math.max(0, reference.name().lastIndexOf(':')));
     return switch (classOf(reference.provider()).replace(PACKAGE, "")) {
       case "EnvVarConfigProvider" -> true;

@@ -51,6 +51,6 @@ final class ReplacedOptions {
     String raw = fact.map(NodeOption::raw).orElse("");
     List<Placeholders.Reference> references = Placeholders.in(raw);
     boolean isReference = references.size() == 1 && references.get(0).text().equals(raw.strip());
-    return isReference ? raw : LocalChanges.shown(option, raw);
+    return isReference ? raw : LocalChanges.maskIfSecret(option, raw);
   }
 }

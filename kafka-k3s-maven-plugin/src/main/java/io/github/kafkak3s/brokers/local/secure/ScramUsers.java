@@ -75,7 +75,7 @@ final class ScramUsers {
   }
 
   /** Returns the {@code --add-scram} arguments for {@code kafka-storage format}. */
-  List<String> words(UnaryOperator<String> passwords) {
+  List<String> formatArguments(UnaryOperator<String> passwords) {
     List<String> words = new ArrayList<>();
     users.forEach((mechanism, names) -> names.forEach(name -> {
       words.add("--add-scram");
@@ -90,7 +90,7 @@ final class ScramUsers {
   }
 
   /** Returns a human-readable list of the SCRAM users in a Kafka node's format command. */
-  static String shownOf(KafkaNode node) {
+  static String describeUsersOf(KafkaNode node) {
     return shown(writtenBy(node));
   }
 
@@ -101,7 +101,7 @@ final class ScramUsers {
   }
 
   /** Removes {@code --add-scram} and its values from {@code kafka-storage format} arguments. */
-  static List<String> without(List<String> words) {
+  static List<String> withoutScramArguments(List<String> words) {
     List<String> others = new ArrayList<>();
     for (int i = 0; i < words.size(); i++) {
       String word = words.get(i);

@@ -53,7 +53,7 @@ record Stores(
     for (NodeOption fact : options.all()) {
       Matcher name = OPTION.matcher(fact.name());
       if (name.matches() && isGiven(fact.name())) {
-        replace(name.group(1), ofKafka(name.group(2)));
+        replace(name.group(1), toKafkaName(name.group(2)));
       }
     }
     for (ListenerSecurity listener : listeners) {
@@ -142,12 +142,12 @@ record Stores(
     return options.all().stream()
         .map(NodeOption::name)
         .filter(this::isGiven)
-        .map(Stores::ofKafka)
+        .map(Stores::toKafkaName)
         .anyMatch(name -> name.equals(option) || name.equals(prefix + option));
   }
 
   /** Maps an image-specific property name to Kafka's name, such as filename to location. */
-  private static String ofKafka(String option) {
+  private static String toKafkaName(String option) {
     return option.replace("filename", "location").replace("credentials", "password");
   }
 

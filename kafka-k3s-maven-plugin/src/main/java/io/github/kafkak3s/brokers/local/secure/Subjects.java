@@ -35,7 +35,7 @@ record Subjects(ManifestModel bundle) {
     Optional<ListenerSecurity> peers = Stream.of(
             ListenerSecurity.Use.BROKERS, ListenerSecurity.Use.CONTROLLERS)
         .flatMap(use -> listeners.stream().filter(listener -> listener.use() == use))
-        .filter(ListenerSecurity::isByCertificate)
+        .filter(ListenerSecurity::acceptsClientCertificate)
         .findFirst();
     if (peers.isPresent()) {
       PrincipalRules rules = peers.get().rules();

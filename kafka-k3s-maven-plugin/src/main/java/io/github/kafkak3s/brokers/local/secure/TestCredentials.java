@@ -44,7 +44,8 @@ public final class TestCredentials implements AutoCloseable {
   /** The name for certificate authentication in the provisioner's state file. */
   public static final String BY_CERTIFICATE = "mutual-tls";
 
-  private static final String NOT_HERE = "passwords come from Secrets that are not in the bundle";
+  private static final String PASSWORDS_NOT_IN_BUNDLE =
+      "passwords come from Secrets that are not in the bundle";
 
   /** Kafka's development-only validator for unsigned OAuth tokens. */
   private static final String UNSIGNED = "org.apache.kafka.common.security.oauthbearer.internals"
@@ -92,7 +93,7 @@ public final class TestCredentials implements AutoCloseable {
     TestCredentials credentials = new TestCredentials(bundle, nodes, directory);
     for (KafkaNode node : nodes) {
       for (ListenerSecurity listener : ListenerSecurity.of(node)) {
-        refuseUnknown(node, listener);
+        rejectUnsupportedSecurity(node, listener);
         credentials.scram.add(node, listener);
         if (node.isBroker() && listener.use() != ListenerSecurity.Use.CONTROLLERS) {
           credentials.forClients.putIfAbsent(listener.name(), listener);
@@ -102,7 +103,7 @@ public final class TestCredentials implements AutoCloseable {
     return credentials;
   }
 
-  private static void refuseUnknown(KafkaNode node, ListenerSecurity listener)
+  private static void rejectUnsupportedSecurity(KafkaNode node, ListenerSecurity listener)
       throws LocalException {
     Optional<String> peers = listener.peersMechanism();
     if (peers.isPresent() && !listener.supported().contains(peers.get())) {
@@ -193,12 +194,12 @@ public final class TestCredentials implements AutoCloseable {
       }
       for (ListenerSecurity listener : listeners) {
         if (listener.isSasl() && !listener.isLeftOut()) {
-          logins(node, listener, replaced, files);
+          replaceJaasConfigs(node, listener, replaced, files);
         }
       }
       List<ListenerSecurity> open =
           forClients.values().stream().filter(each -> !each.isLeftOut()).toList();
-      new Authorization(options).admit(listeners, subject, open, replaced);
+      new Authorization(options).addTestClientAsSuperUser(listeners, subject, open, replaced);
       new Providers(node, replaced, files)
           .replace(listeners.stream().filter(ListenerSecurity::isLeftOut).toList());
       return replaced.values();
@@ -267,7 +268,7 @@ public final class TestCredentials implements AutoCloseable {
   }
 
   /** Replaces a listener's JAAS configs with versions that use test passwords. */
-  private void logins(
+  private void replaceJaasConfigs(
       KafkaNode node, ListenerSecurity listener, ReplacedOptions replaced, SecretFiles files)
       throws IOException {
     List<String> supported = listener.supported();
@@ -300,7 +301,7 @@ public final class TestCredentials implements AutoCloseable {
             users.isEmpty()
                 ? "the login module alone"
                 : "test passwords for " + String.join(", ", users),
-            NOT_HERE);
+            PASSWORDS_NOT_IN_BUNDLE);
       }
       if (mechanism.equals(ListenerSecurity.TOKENS)) {
         replaced.put(
@@ -349,15 +350,19 @@ public final class TestCredentials implements AutoCloseable {
    * replaced by test users. These are passed in a file, because command lines are visible to all OS
    * users.
    */
-  public List<String> formatWords(KafkaNode node, List<String> words) throws LocalException {
-    List<String> all = new ArrayList<>(ScramUsers.without(words));
-    List<String> added = scram.words(this::password);
+  public List<String> formatArguments(KafkaNode node, List<String> words) throws LocalException {
+    List<String> all = new ArrayList<>(ScramUsers.withoutScramArguments(words));
+    List<String> added = scram.formatArguments(this::password);
     if (!added.isEmpty()) {
       // Kafka's tools use argparse4j, which reads one argument per line.
       String text = String.join("\n", added) + "\n";
       all.add("@" + writing(clientFiles, () -> clientFiles.write("format.args", text)));
       replacements.add(
-          node.podName(), "--add-scram", ScramUsers.shownOf(node), scram.displayName(), NOT_HERE);
+          node.podName(),
+          "--add-scram",
+          ScramUsers.describeUsersOf(node),
+          scram.displayName(),
+          PASSWORDS_NOT_IN_BUNDLE);
     }
     return List.copyOf(all);
   }
@@ -379,10 +384,10 @@ public final class TestCredentials implements AutoCloseable {
    *
    * @param login {@code mutual-tls} or a SASL mechanism name
    */
-  public boolean isLogin(String listener, String login) {
+  public boolean supportsAuthentication(String listener, String login) {
     return forClients(listener)
         .filter(each -> login.equals(BY_CERTIFICATE)
-            ? each.isByCertificate()
+            ? each.acceptsClientCertificate()
             : each.isSasl() && each.supported().contains(login.toUpperCase(Locale.ROOT)))
         .isPresent();
   }

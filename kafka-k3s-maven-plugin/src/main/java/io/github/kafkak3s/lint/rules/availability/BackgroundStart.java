@@ -26,7 +26,8 @@ final class BackgroundStart {
     for (ContainerRun container : node.runs()) {
       for (int i = 0; !container.isInit() && i < container.runs().size(); i++) {
         for (ScriptRun.Start start : container.runs().get(i).starts()) {
-          if (is(start.command()) && NoExec.isLast(container.scripts().get(i), start.command())) {
+          if (hasDaemonFlag(start.command())
+              && NoExec.isLast(container.scripts().get(i), start.command())) {
             return Optional.of(start.command().place());
           }
         }
@@ -46,7 +47,7 @@ final class BackgroundStart {
   }
 
   /** Returns whether a call to Kafka's start script has the {@code -daemon} flag. */
-  static boolean is(Command command) {
+  static boolean hasDaemonFlag(Command command) {
     return command.arguments().contains(ShellText.of(DAEMON));
   }
 }

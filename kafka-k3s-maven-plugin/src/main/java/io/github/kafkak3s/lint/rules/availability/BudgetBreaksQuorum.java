@@ -79,7 +79,7 @@ public final class BudgetBreaksQuorum implements LintRule {
                     disruption.budget().object().displayName(),
                     evicted,
                     before.isEmpty() ? " at once" : " at once, with the other PodDisruptionBudgets",
-                    tolerance.why(),
+                    tolerance.subject(),
                     tolerance.max()))
         .latent()
         .consequence("two nodes that are drained at the same time stop the cluster")

@@ -30,22 +30,22 @@ public final class DefaultHeap implements TemplateRule {
   @Override
   public void check(KafkaNode node, Reporter reporter) {
     RecommendedHeap advised =
-        RecommendedHeap.of(node, reporter.bundle().context().isOurs());
-    rejectedOptions(node, reporter);
+        RecommendedHeap.of(node, reporter.bundle().context().isGenerated());
+    checkRejectedOptions(node, reporter);
     limit(node)
         .filter(limit -> limit.amount().signum() > 0 && limit.mebibytes() == 0)
-        .ifPresent(limit -> thousandths(node, reporter));
+        .ifPresent(limit -> reportLimitBelowOneMebibyte(node, reporter));
     if (!node.image().hasJava()) {
       return;
     }
     Optional<Variable> heap = node.environment().get(HEAP);
     if (heap.isPresent()) {
       if (heap.get().value().isPresent()) {
-        written(node, heap.get(), heap.get().value().get(), advised, reporter);
+        checkExplicitHeap(node, heap.get(), heap.get().value().get(), advised, reporter);
       }
     } else if (node.image().isKnown() && node.environment().lacks(HEAP)) {
       // Only known images are checked, because a custom image may set the variable itself.
-      absent(node, advised, reporter);
+      checkDefaultHeap(node, advised, reporter);
     }
   }
 
@@ -53,7 +53,7 @@ public final class DefaultHeap implements TemplateRule {
    * Reports a memory limit below 1 MiB. Kubernetes accepts {@code 512m}, but the suffix means
    * thousandths, so the limit is rounded up to one byte.
    */
-  private static void thousandths(KafkaNode node, Reporter reporter) {
+  private static void reportLimitBelowOneMebibyte(KafkaNode node, Reporter reporter) {
     YamlNode limit = node.container().node().at("resources", "limits", "memory");
     String text = ((YamlScalar) limit).text();
     reporter
@@ -67,7 +67,7 @@ public final class DefaultHeap implements TemplateRule {
             + (text.endsWith("m") ? ": m is a thousandth" : ""));
   }
 
-  private static void rejectedOptions(KafkaNode node, Reporter reporter) {
+  private static void checkRejectedOptions(KafkaNode node, Reporter reporter) {
     int java = node.image().java(node.container().image().tag().orElse("latest"));
     for (String name : RemovedJvmOptions.VARIABLES) {
       Optional<Variable> variable = node.environment().get(name);
@@ -95,7 +95,7 @@ public final class DefaultHeap implements TemplateRule {
     }
   }
 
-  private static void absent(KafkaNode node, RecommendedHeap advised, Reporter reporter) {
+  private static void checkDefaultHeap(KafkaNode node, RecommendedHeap advised, Reporter reporter) {
     long limit = limit(node).map(Quantity::mebibytes).orElse(0L);
     if (limit > 0 && !advised.isTight(DEFAULT_MEBIBYTES, limit)) {
       return;
@@ -111,7 +111,7 @@ public final class DefaultHeap implements TemplateRule {
                     : ""))
         .help(advised.help(limit));
     if (isKilled) {
-      killed(report, limit, advised);
+      addOomKillConsequence(report, limit, advised);
     } else {
       report
           .impact(Impact.IN_PRODUCTION)
@@ -123,7 +123,8 @@ public final class DefaultHeap implements TemplateRule {
    * Adds the OOMKilled consequence to a finding. If Kafka's startup allocations fit into the limit,
    * the kernel kills it only later, as the heap fills up.
    */
-  private static void killed(Reporter.FindingBuilder report, long limit, RecommendedHeap advised) {
+  private static void addOomKillConsequence(
+      Reporter.FindingBuilder report, long limit, RecommendedHeap advised) {
     if (advised.isKilledAtStart(limit)) {
       report.severity(Severity.ERROR).consequence("the kernel kills Kafka at startup (OOMKilled)");
     } else {
@@ -131,7 +132,7 @@ public final class DefaultHeap implements TemplateRule {
     }
   }
 
-  private static void written(
+  private static void checkExplicitHeap(
       KafkaNode node, Variable heap, String options, RecommendedHeap advised, Reporter reporter) {
     Optional<String> fault =
         !node.image().isKnown() ? Optional.empty() : InvalidHeapOptions.of(options);
@@ -144,14 +145,14 @@ public final class DefaultHeap implements TemplateRule {
               advice(node, advised) + "; use the units k, m or g, and no quotes inside the value");
       return;
     }
-    OptionalLong size = HeapSize.written(options);
-    if (size.isEmpty() || mayStart(node, heap, size.getAsLong(), advised, reporter)) {
+    OptionalLong size = HeapSize.explicitSize(options);
+    if (size.isEmpty() || checkMinimumHeap(node, heap, size.getAsLong(), advised, reporter)) {
       checkSize(node, heap.valuePlace(), options, advised, reporter);
     }
   }
 
   /** Returns whether the heap is large enough for Kafka to start. Reports an error if it is not. */
-  private static boolean mayStart(
+  private static boolean checkMinimumHeap(
       KafkaNode node, Variable heap, long size, RecommendedHeap advised, Reporter reporter) {
     if (size < MIN_HEAP_MEBIBYTES) {
       reporter
@@ -195,7 +196,8 @@ public final class DefaultHeap implements TemplateRule {
       String message = heap >= memory
           ? "the heap of %sm does not fit into the memory limit of %s".formatted(heap, shown)
           : leaves + ", but the JVM needs %s MiB outside the heap".formatted(advised.overhead());
-      killed(reporter.at(place, message).help(advised.help(memory)), memory, advised);
+      addOomKillConsequence(
+          reporter.at(place, message).help(advised.help(memory)), memory, advised);
     } else if (advised.isTight(heap, memory)) {
       reporter
           .at(place, leaves)

@@ -24,17 +24,18 @@ public final class ExecProbeStartsJvm implements TemplateRule {
    * Matches programs such as {@code pgrep} that search for a process or file by name without
    * running it.
    */
-  private static final String ONLY_LOOKS = "(?:/usr)?(?:/bin/)?(?:[ep]?grep|pidof|ps|test|which)";
+  private static final String SEARCH_PROGRAM =
+      "(?:/usr)?(?:/bin/)?(?:[ep]?grep|pidof|ps|test|which)";
 
   @Override
   public void check(KafkaNode node, Reporter reporter) {
     for (Probe probe : Probe.all(node.container())) {
       if (!node.image().hasJava()
-          || probe.field().equals("readinessProbe") && InSyncProbe.decides(node)) {
+          || probe.field().equals("readinessProbe") && InSyncProbe.isUsedBy(node)) {
         continue; // This probe runs the tool only until the replicas are in sync.
       }
       for (YamlScalar word : probe.command()) {
-        if (word.text().matches(ONLY_LOOKS)) {
+        if (word.text().matches(SEARCH_PROGRAM)) {
           break;
         }
         // The argument may be the path of a script in the bundle.
@@ -50,7 +51,7 @@ public final class ExecProbeStartsJvm implements TemplateRule {
 
   /** Returns the first program in a command that starts a JVM. */
   static Optional<String> tool(String text) {
-    for (String word : text.replaceAll("(?<![\\w.-])" + ONLY_LOOKS + " [^;&|(`\\n]*", "")
+    for (String word : text.replaceAll("(?<![\\w.-])" + SEARCH_PROGRAM + " [^;&|(`\\n]*", "")
         .split("[\\s;&|()\"'`]+")) {
       String name = word.substring(word.lastIndexOf('/') + 1);
       if (JAVA_PROGRAMS.contains(name) || KafkaTool.of(name).isPresent()) {

@@ -17,7 +17,7 @@ import java.util.Optional;
  * @param why the function that fails if more nodes are down, as shown in messages, such as
  *     {@code the quorum of 3 controllers}
  */
-record FaultTolerance(List<KafkaNode> nodes, int max, String why) {
+record FaultTolerance(List<KafkaNode> nodes, int max, String subject) {
   /**
    * Returns the fault tolerances of a cluster's quorum and topics, as far as they can be
    * determined.
@@ -26,7 +26,7 @@ record FaultTolerance(List<KafkaNode> nodes, int max, String why) {
     List<FaultTolerance> known = new ArrayList<>();
 
     List<KafkaNode> controllers = cluster.controllers();
-    if (cluster.others().isEmpty() && controllers.size() > 2) {
+    if (cluster.nodesWithUnknownRoles().isEmpty() && controllers.size() > 2) {
       known.add(new FaultTolerance(
           controllers,
           (controllers.size() - 1) / 2,

@@ -5,9 +5,9 @@ import java.util.OptionalLong;
 
 /** Parses the heap size from JVM options the way HotSpot does. */
 final class HeapSize {
-  private static final String[] SIZES = {"-Xmx", "-XX:MaxHeapSize="};
-  private static final String[] FIRST_SIZES = {"-Xms", "-XX:InitialHeapSize="};
-  private static final String SHARE = "-XX:MaxRAMPercentage=";
+  private static final String[] MAX_SIZE_OPTIONS = {"-Xmx", "-XX:MaxHeapSize="};
+  private static final String[] INITIAL_SIZE_OPTIONS = {"-Xms", "-XX:InitialHeapSize="};
+  private static final String PERCENTAGE_OPTION = "-XX:MaxRAMPercentage=";
   private static final int MAX_DIGITS = 12;
 
   private HeapSize() {}
@@ -19,14 +19,14 @@ final class HeapSize {
    * @param memory the memory limit of the container in MiB, for percentages
    */
   static OptionalLong mebibytes(String options, long memory) {
-    OptionalLong size = written(options);
+    OptionalLong size = explicitSize(options);
     if (size.isPresent()) {
       return size;
     }
     OptionalLong share = OptionalLong.empty();
     for (String option : options.split(" ")) {
-      if (option.startsWith(SHARE)) {
-        share = share(option.substring(SHARE.length()), memory);
+      if (option.startsWith(PERCENTAGE_OPTION)) {
+        share = percentageOf(option.substring(PERCENTAGE_OPTION.length()), memory);
       }
     }
     return share;
@@ -36,16 +36,16 @@ final class HeapSize {
    * Returns the explicit maximum heap size in whole MiB. If it is set more than once, the last
    * option wins.
    */
-  static OptionalLong written(String options) {
-    return written(options, SIZES);
+  static OptionalLong explicitSize(String options) {
+    return explicitSize(options, MAX_SIZE_OPTIONS);
   }
 
   /** Returns the initial heap size in whole MiB. */
-  static OptionalLong first(String options) {
-    return written(options, FIRST_SIZES);
+  static OptionalLong initialSize(String options) {
+    return explicitSize(options, INITIAL_SIZE_OPTIONS);
   }
 
-  private static OptionalLong written(String options, String[] names) {
+  private static OptionalLong explicitSize(String options, String[] names) {
     OptionalLong size = OptionalLong.empty();
     for (String option : options.split(" ")) {
       for (String start : names) {
@@ -71,7 +71,7 @@ final class HeapSize {
   }
 
   /** Parses a percentage, ignoring any decimal places, and applies it to the memory limit. */
-  private static OptionalLong share(String text, long memory) {
+  private static OptionalLong percentageOf(String text, long memory) {
     int point = text.indexOf('.');
     String whole = point < 0 ? text : text.substring(0, point);
     if (!isNumber(whole)) {

@@ -59,7 +59,8 @@ record InitDeadlock(String container, String address, Place place) {
         if (LOOP.matcher(script).find() && !MAY_END.matcher(script).find()) {
           for (Command command : run.runs().get(i).commands()) {
             Optional<String> address = address(command)
-                .filter(each -> isOwn(bundle, node, each.substring(0, each.indexOf(':'))));
+                .filter(each ->
+                    resolvesToOwnWorkload(bundle, node, each.substring(0, each.indexOf(':'))));
             if (address.isPresent()) {
               return Optional.of(
                   new InitDeadlock(run.container().name(), address.get(), command.place()));
@@ -92,7 +93,7 @@ record InitDeadlock(String container, String address, Place place) {
   }
 
   /** Returns whether a host name resolves only to pods of the Kafka node's own workload. */
-  private static boolean isOwn(ManifestModel bundle, KafkaNode node, String name) {
+  private static boolean resolvesToOwnWorkload(ManifestModel bundle, KafkaNode node, String name) {
     ResolvedHost host = bundle.dns().resolve(name, node.workload());
     return host.kind() == ResolvedHost.Kind.LOOPBACK
         || host.resolves()

@@ -50,8 +50,8 @@ final class InvalidHeapOptions {
       }
       before = word;
     }
-    OptionalLong first = HeapSize.first(options);
-    OptionalLong largest = HeapSize.written(options);
+    OptionalLong first = HeapSize.initialSize(options);
+    OptionalLong largest = HeapSize.explicitSize(options);
     return first.isPresent() && largest.isPresent() && first.getAsLong() > largest.getAsLong()
         ? Optional.of("the initial heap %sm is above the maximum %sm"
             .formatted(first.getAsLong(), largest.getAsLong()))

@@ -64,7 +64,7 @@ public final class LivenessKillsStart implements TemplateRule {
           .help(help)
           .causedBy("KK5001");
     } else if (timeout.isPresent() && hasLog(node)) {
-      recovery(node, first.get(), budget, help, reporter);
+      checkRecoveryTime(node, first.get(), budget, help, reporter);
     }
   }
 
@@ -72,7 +72,7 @@ public final class LivenessKillsStart implements TemplateRule {
    * Reports a probe that allows too little time for log recovery. After a crash, a broker rereads
    * its unflushed records, which are at most the active segments.
    */
-  private static void recovery(
+  private static void checkRecoveryTime(
       KafkaNode node, Probe probe, long budget, String help, Reporter reporter) {
     boolean isLiveness = probe.field().equals("livenessProbe");
     long needed = Math.max(isLiveness ? MIN_SECONDS : MIN_STARTUP_SECONDS, secondsToRead(node));
@@ -101,7 +101,7 @@ public final class LivenessKillsStart implements TemplateRule {
    * restarts only the container and keeps the pod's volumes.
    */
   private static boolean hasLog(KafkaNode node) {
-    return node.keepsLog()
+    return node.hasPersistentLog()
         || node.logDirectories().stream()
             .anyMatch(each -> each.kind() == LogDirectory.Kind.EMPTY_DIR);
   }
@@ -141,16 +141,16 @@ public final class LivenessKillsStart implements TemplateRule {
    * ({@code KafkaRaftServer.startup}).
    */
   private static boolean passesEarly(KafkaNode node, Probe probe) {
-    return asked(node, probe).isEmpty()
-        ? RequestedAddress.decidingCommand(node, probe).matches(FINDS_PROCESS)
+    return probedListeners(node, probe).isEmpty()
+        ? RequestedAddress.effectiveCommand(node, probe).matches(FINDS_PROCESS)
         : !needsQuorum(node, probe);
   }
 
   private static boolean needsQuorum(KafkaNode node, Probe probe) {
-    return asked(node, probe).stream().anyMatch(listener -> !listener.isController());
+    return probedListeners(node, probe).stream().anyMatch(listener -> !listener.isController());
   }
 
-  private static List<NodeListener> asked(KafkaNode node, Probe probe) {
+  private static List<NodeListener> probedListeners(KafkaNode node, Probe probe) {
     List<Integer> ports = new ArrayList<>();
     probe.port(node.container()).ifPresent(ports::add);
     RequestedAddress.of(node, probe).forEach(asked -> ports.add(asked.port()));

@@ -42,10 +42,10 @@ public final class NoDisruptionBudget implements ClusterRule {
                       first.replicas() == 1 ? "the pod" : "the %s pods".formatted(first.replicas()),
                       object.displayName()))
           .latent()
-          .consequence((areApart(cluster, uncovered)
+          .consequence((requireSeparateNodes(cluster, uncovered)
                   ? "drains of several nodes at the same time evict their pods together: "
                   : "kubectl drain can evict several pods at once: ")
-              + loss(cluster, uncovered))
+              + describeOutage(cluster, uncovered))
           .help("add one PodDisruptionBudget with maxUnavailable: 1 that selects all Kafka pods");
       for (Workload other : uncovered.subList(1, uncovered.size())) {
         report.related(other.object().place(), other.object().displayName() + " has none either");
@@ -54,9 +54,9 @@ public final class NoDisruptionBudget implements ClusterRule {
   }
 
   /** Describes the outage that results if most pods of the given workloads are evicted. */
-  private static String loss(KafkaCluster cluster, List<Workload> evicted) {
-    boolean votes = runs(cluster.controllers(), evicted);
-    if (votes && runs(cluster.brokers(), evicted)) {
+  private static String describeOutage(KafkaCluster cluster, List<Workload> evicted) {
+    boolean votes = runsReplicatedRole(cluster.controllers(), evicted);
+    if (votes && runsReplicatedRole(cluster.brokers(), evicted)) {
       return "the quorum is lost, and acks=all fails";
     }
     return votes
@@ -65,7 +65,7 @@ public final class NoDisruptionBudget implements ClusterRule {
   }
 
   /** Returns whether a role has several Kafka nodes and the given workloads run any of them. */
-  private static boolean runs(List<KafkaNode> role, List<Workload> workloads) {
+  private static boolean runsReplicatedRole(List<KafkaNode> role, List<Workload> workloads) {
     return role.size() > 1 && role.stream().map(KafkaNode::workload).anyMatch(workloads::contains);
   }
 
@@ -73,7 +73,7 @@ public final class NoDisruptionBudget implements ClusterRule {
    * Returns whether every pod of the given workloads must run on a separate Kubernetes node, so
    * that a drain evicts at most one pod.
    */
-  private static boolean areApart(KafkaCluster cluster, List<Workload> workloads) {
+  private static boolean requireSeparateNodes(KafkaCluster cluster, List<Workload> workloads) {
     List<KafkaNode> pods = cluster.nodes().stream()
         .filter(node -> node.index() < 2 && workloads.contains(node.workload()))
         .limit(MAX_PODS + 1L)
@@ -93,7 +93,7 @@ public final class NoDisruptionBudget implements ClusterRule {
   private static Set<Workload> replicatedWorkloads(KafkaCluster cluster) {
     Set<Workload> workloads = new LinkedHashSet<>();
     for (List<KafkaNode> nodes :
-        List.of(cluster.brokers(), cluster.controllers(), cluster.others())) {
+        List.of(cluster.brokers(), cluster.controllers(), cluster.nodesWithUnknownRoles())) {
       if (nodes.stream().map(KafkaNode::pod).distinct().count() > 1) {
         for (KafkaNode node : nodes) {
           workloads.add(node.workload());

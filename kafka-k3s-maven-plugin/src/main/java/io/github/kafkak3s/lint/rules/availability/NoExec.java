@@ -35,12 +35,12 @@ public final class NoExec implements TemplateRule {
   }
 
   private static void check(KafkaNode node, LocatedText script, ScriptRun run, Reporter reporter) {
-    boolean isReplaced = replacesItself(node.container(), script);
+    boolean isReplaced = execsLastCommand(node.container(), script);
     for (ScriptRun.Start start : run.starts()) {
       Command command = start.command();
       boolean isPiped = command.manner() == Command.Manner.PIPED;
       if (command.manner() != Command.Manner.EXEC
-          && !BackgroundStart.is(command)
+          && !BackgroundStart.hasDaemonFlag(command)
           && !script.text().shown("").contains("trap ")
           && !(isReplaced && !isPiped && command.isLast() && isLast(script, command))) {
         reporter
@@ -52,7 +52,9 @@ public final class NoExec implements TemplateRule {
                         isPiped ? "in a pipeline" : "without exec"))
             .consequence(
                 "the shell does not forward SIGTERM to Kafka: the kubelet kills it after the grace period"
-                    + (node.keepsLog() ? ", and the next start has to recover every log" : ""))
+                    + (node.hasPersistentLog()
+                        ? ", and the next start has to recover every log"
+                        : ""))
             .help(
                 isPiped
                     ? "remove the pipe, and start the command with exec: kubectl logs shows its output"
@@ -66,7 +68,7 @@ public final class NoExec implements TemplateRule {
    * script. As measured, bash 5.2 does, BusyBox 1.35 does only if no further line follows (not even
    * an empty line), and dash 0.5.12 never does.
    */
-  private static boolean replacesItself(Container container, LocatedText script) {
+  private static boolean execsLastCommand(Container container, LocatedText script) {
     List<YamlScalar> words = container.commandLine();
     Optional<Invocation> call = ContainerScript.invocation(words).filter(Invocation::isInline);
     if (call.isEmpty() || call.get().script() >= words.size()) {

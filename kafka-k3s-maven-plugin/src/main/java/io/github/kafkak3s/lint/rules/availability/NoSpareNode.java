@@ -31,7 +31,7 @@ public final class NoSpareNode implements LintRule {
     List<List<KafkaNode>> groups = new ArrayList<>();
     for (KafkaNode node : bundle.firstNodes()) {
       if (!nodes.isEmpty() && areSeparated(node, node)) {
-        join(node, groups);
+        addToGroup(node, groups);
       }
     }
     for (List<KafkaNode> group : groups) {
@@ -49,7 +49,7 @@ public final class NoSpareNode implements LintRule {
    * Adds a Kafka node to the first group in which anti-affinity separates it from every member, or
    * else starts a new group.
    */
-  private static void join(KafkaNode node, List<List<KafkaNode>> groups) {
+  private static void addToGroup(KafkaNode node, List<List<KafkaNode>> groups) {
     for (List<KafkaNode> group : groups) {
       if (group.stream().allMatch(other -> areSeparated(node, other))) {
         group.add(node);
@@ -106,18 +106,19 @@ public final class NoSpareNode implements LintRule {
 
   /** Returns whether required anti-affinity separates two pods; it applies in both directions. */
   private static boolean areSeparated(KafkaNode one, KafkaNode other) {
-    return repels(one.workload(), other.workload()) || repels(other.workload(), one.workload());
+    return hasAntiAffinityTo(one.workload(), other.workload())
+        || hasAntiAffinityTo(other.workload(), one.workload());
   }
 
-  static boolean repels(Workload workload, Workload other) {
-    return requires(workload, "podAntiAffinity", other);
+  static boolean hasAntiAffinityTo(Workload workload, Workload other) {
+    return hasRequiredTerm(workload, "podAntiAffinity", other);
   }
 
   /**
    * Returns whether a workload has a required affinity or anti-affinity term with the hostname
    * topology key that selects the other workload's pods.
    */
-  static boolean requires(Workload workload, String affinity, Workload other) {
+  static boolean hasRequiredTerm(Workload workload, String affinity, Workload other) {
     for (YamlNode term : workload.podSpec().itemsAt("affinity", affinity, REQUIRED)) {
       if (term.textAt("topologyKey").equals(NodeRequirements.HOSTNAME)
           && Selector.of(term.at("labelSelector")).matches(other.podLabels(0))) {
@@ -133,7 +134,7 @@ public final class NoSpareNode implements LintRule {
    */
   private static boolean isBoundToNode(ManifestModel bundle, KafkaNode node) {
     return node.logDirectories().stream()
-        .filter(LogDirectory::isOnLastingVolume)
+        .filter(LogDirectory::isOnPersistentVolume)
         .anyMatch(directory -> bundle.storageClass(directory.storageClass()).isNodeLocal());
   }
 }

@@ -34,7 +34,7 @@ public final class NoSpread implements ClusterRule {
     if (!cluster.brokers().equals(cluster.controllers())) {
       check("brokers", cluster.brokers(), reporter);
     }
-    check("Kafka nodes", cluster.others(), reporter);
+    check("Kafka nodes", cluster.nodesWithUnknownRoles(), reporter);
   }
 
   /** Returns whether pre-created volumes bind the pods to their nodes. */
@@ -63,7 +63,7 @@ public final class NoSpread implements ClusterRule {
     if (isPlacedByVolumes(reporter.bundle(), nodes)) {
       return;
     }
-    List<KafkaNode> together = together(nodes);
+    List<KafkaNode> together = colocatableNodes(nodes);
     if (nodes.size() > 1 && together.size() * 2 > nodes.size()) {
       Workload workload = together.get(0).workload();
       reporter
@@ -74,7 +74,7 @@ public final class NoSpread implements ClusterRule {
                       together.size(),
                       nodes.size(),
                       what,
-                      selectsOthers(workload)
+                      selectsOnlyOtherPods(workload)
                           ? "their anti-affinity or topology spread selects other pods"
                           : "no anti-affinity or topology spread"))
           .latent()
@@ -112,7 +112,7 @@ public final class NoSpread implements ClusterRule {
             .consequence(consequence(what))
             .help(
                 "allow as many nodes as pods in nodeName, nodeSelector and affinity, and separate the pods with podAntiAffinity");
-        if (NoSpareNode.repels(workload, workload)) {
+        if (NoSpareNode.hasAntiAffinityTo(workload, workload)) {
           report
               .severity(Severity.ERROR)
               .impact(hosts * 2 > nodes.size() ? Impact.UNAVAILABLE : Impact.CANNOT_RUN)
@@ -129,7 +129,7 @@ public final class NoSpread implements ClusterRule {
    * restriction.
    */
   private static Optional<Set<String>> hosts(Workload workload) {
-    return NoSpareNode.requires(workload, "podAffinity", workload)
+    return NoSpareNode.hasRequiredTerm(workload, "podAffinity", workload)
         ? Optional.of(Set.of("the node of the first pod (podAffinity)"))
         : NodeRequirements.of(workload).values(NodeRequirements.HOSTNAME);
   }
@@ -161,7 +161,7 @@ public final class NoSpread implements ClusterRule {
   }
 
   /** Returns a large set of Kafka nodes that can run on one Kubernetes node. */
-  private static List<KafkaNode> together(List<KafkaNode> nodes) {
+  private static List<KafkaNode> colocatableNodes(List<KafkaNode> nodes) {
     List<KafkaNode> firsts = new ArrayList<>();
     List<KafkaNode> together = new ArrayList<>();
     for (KafkaNode first : nodes) {
@@ -187,15 +187,15 @@ public final class NoSpread implements ClusterRule {
    * Returns whether the workload has anti-affinity or topology spread terms, but none of them
    * matches its own pod labels.
    */
-  private static boolean selectsOthers(Workload workload) {
+  private static boolean selectsOnlyOtherPods(Workload workload) {
     List<PodPlacement.Separation> separations = PodPlacement.separations(workload);
     return !separations.isEmpty()
         && separations.stream().noneMatch(each -> each.selector().matches(workload.podLabels(0)));
   }
 
   private static String help(Workload workload) {
-    List<YamlNode> missed = PodPlacement.missed(workload);
-    if (missed.isEmpty() && selectsOthers(workload)) {
+    List<YamlNode> missed = PodPlacement.termsWithMisspeltKey(workload);
+    if (missed.isEmpty() && selectsOnlyOtherPods(workload)) {
       return "set its labelSelector to labels of these pods";
     }
     return missed.isEmpty()
@@ -204,7 +204,7 @@ public final class NoSpread implements ClusterRule {
         : "set topologyKey: %2$s instead of %1$s, which no node has"
             .formatted(
                 missed.get(0).textAt("topologyKey"),
-                PodPlacement.missedKey(missed.get(0)).orElseThrow());
+                PodPlacement.intendedTopologyKey(missed.get(0)).orElseThrow());
   }
 
   /**
@@ -212,7 +212,7 @@ public final class NoSpread implements ClusterRule {
    * location of the pod template.
    */
   private static Place place(Workload workload) {
-    for (YamlNode term : PodPlacement.missed(workload)) {
+    for (YamlNode term : PodPlacement.termsWithMisspeltKey(workload)) {
       return term.at("topologyKey").place();
     }
     for (PodPlacement.Separation apart : PodPlacement.separations(workload)) {

@@ -19,10 +19,10 @@ final class NodeFit {
    * @param demand the requirement, as shown in messages
    * @param host the conflicting property of the Kubernetes node, as shown in messages
    */
-  record Misfit(YamlNode node, String demand, String host) {}
+  record UnmetRequirement(YamlNode node, String demand, String host) {}
 
   /** Returns the first requirement that the node does not meet, or empty if the pod may fit. */
-  static Optional<Misfit> of(Workload workload, KubernetesNode host) {
+  static Optional<UnmetRequirement> of(Workload workload, KubernetesNode host) {
     return resource(workload, "memory", host.memory(), host)
         .or(() -> resource(workload, "cpu", host.cpu(), host))
         .or(() -> labels(workload, host));
@@ -44,22 +44,22 @@ final class NodeFit {
         .anyMatch(each -> !each.textAt("key").startsWith("node.kubernetes.io/"));
   }
 
-  private static Optional<Misfit> resource(
+  private static Optional<UnmetRequirement> resource(
       Workload workload, String resource, Optional<Quantity> size, KubernetesNode host) {
     return PodResources.of(workload, "requests", resource)
         .filter(asked ->
             size.filter(has -> has.amount().compareTo(asked.amount()) < 0).isPresent())
-        .map(asked -> new Misfit(
+        .map(asked -> new UnmetRequirement(
             asked.largest(),
             "%s %s"
                 .formatted(new Quantity(asked.amount(), size.get().form()).canonical(), resource),
             "%s has %s".formatted(host.name(), size.get().canonical())));
   }
 
-  private static Optional<Misfit> labels(Workload workload, KubernetesNode host) {
+  private static Optional<UnmetRequirement> labels(Workload workload, KubernetesNode host) {
     return NodeRequirements.of(workload)
-        .missed(label -> label(host, label))
-        .map(missed -> new Misfit(
+        .firstUnmet(label -> label(host, label))
+        .map(missed -> new UnmetRequirement(
             missed.node(),
             missed.toString(),
             "%s has %s=%s"

@@ -36,13 +36,13 @@ final class NonExecutableScript {
         .flatMap(mount -> workload.volume(mount.volume()));
     for (String source : SOURCES) {
       if (volume.isPresent() && volume.get().at(source) instanceof YamlMap map) {
-        return isClosed(map) ? program : Optional.empty();
+        return lacksExecutePermission(map) ? program : Optional.empty();
       }
     }
     return Optional.empty();
   }
 
-  private static boolean isClosed(YamlMap source) {
+  private static boolean lacksExecutePermission(YamlMap source) {
     List<YamlNode> items = new ArrayList<>(source.itemsAt("items"));
     for (YamlNode part : source.itemsAt("sources")) {
       items.addAll(part.itemsAt("configMap", "items"));

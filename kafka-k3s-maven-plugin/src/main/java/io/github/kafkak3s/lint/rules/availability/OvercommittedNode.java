@@ -41,12 +41,13 @@ public final class OvercommittedNode implements LintRule {
     if (hosts.isEmpty()) {
       return;
     }
-    boolean isOverRequested = isTooMuch(Demand.REQUESTED_MEMORY, hosts, bundle, reporter)
-        || isTooMuch(Demand.REQUESTED_CPU, hosts, bundle, reporter);
+    boolean isOverRequested =
+        reportIfOvercommitted(Demand.REQUESTED_MEMORY, hosts, bundle, reporter)
+            || reportIfOvercommitted(Demand.REQUESTED_CPU, hosts, bundle, reporter);
     if (!isOverRequested) {
-      isTooMuch(Demand.MEMORY_LIMIT, hosts, bundle, reporter);
+      reportIfOvercommitted(Demand.MEMORY_LIMIT, hosts, bundle, reporter);
     }
-    isTooMuch(Demand.DISK, hosts, bundle, reporter);
+    reportIfOvercommitted(Demand.DISK, hosts, bundle, reporter);
   }
 
   /** A node resource that pods consume. */
@@ -77,7 +78,7 @@ public final class OvercommittedNode implements LintRule {
      * Returns the capacity of a node that is available to pods, after subtracting K3s's own memory
      * or the kubelet's disk reserve.
      */
-    private BigDecimal room(KubernetesNode host) {
+    private BigDecimal availableCapacity(KubernetesNode host) {
       BigDecimal all = has.apply(host).orElseThrow().amount();
       return switch (this) {
         case MEMORY_LIMIT -> all.subtract(host.isServer() ? SERVER : AGENT).max(BigDecimal.ZERO);
@@ -95,12 +96,12 @@ public final class OvercommittedNode implements LintRule {
    */
   private record Pods(PodResources size, int pods) {}
 
-  private static boolean isTooMuch(
+  private static boolean reportIfOvercommitted(
       Demand demand, List<KubernetesNode> hosts, ManifestModel bundle, Reporter reporter) {
     if (hosts.stream().anyMatch(host -> demand.has.apply(host).isEmpty())) {
       return false;
     }
-    List<BigDecimal> room = hosts.stream().map(demand::room).toList();
+    List<BigDecimal> room = hosts.stream().map(demand::availableCapacity).toList();
     List<Pods> all = new ArrayList<>();
     for (Workload workload : bundle.kafkaWorkloads()) {
       demand
@@ -118,7 +119,7 @@ public final class OvercommittedNode implements LintRule {
       count += pods.pods();
       boolean isFull = sum.compareTo(room.stream().reduce(BigDecimal.ZERO, BigDecimal::add)) > 0;
       // The list is sorted by size, so every pod counted so far is at least this large.
-      if (isFull || count > places(size, room)) {
+      if (isFull || count > podsThatFit(size, room)) {
         report(demand, pods, count, hosts, reporter);
         return true;
       }
@@ -137,7 +138,7 @@ public final class OvercommittedNode implements LintRule {
         .orElse(true);
   }
 
-  private static long places(BigDecimal size, List<BigDecimal> room) {
+  private static long podsThatFit(BigDecimal size, List<BigDecimal> room) {
     long places = 0;
     for (BigDecimal each : room) {
       places += each.divide(size, 0, RoundingMode.DOWN)

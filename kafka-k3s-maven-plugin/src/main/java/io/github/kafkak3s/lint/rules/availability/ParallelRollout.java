@@ -31,15 +31,16 @@ public final class ParallelRollout implements LintRule {
       for (Workload workload : cluster.workloads()) {
         if (workload.object().is("StatefulSet")) {
           if (isSupported) {
-            unavailable(cluster, workload, reporter);
+            checkMaxUnavailable(cluster, workload, reporter);
           }
-          partition(workload, reporter);
+          checkPartition(workload, reporter);
         }
       }
     }
   }
 
-  private static void unavailable(KafkaCluster cluster, Workload workload, Reporter reporter) {
+  private static void checkMaxUnavailable(
+      KafkaCluster cluster, Workload workload, Reporter reporter) {
     K8sObject object = workload.object();
     String text = object.node().textAt("spec", STRATEGY, ROLLING, MAX);
     int number = Math.min(workload.replicas(), RollingUpdate.podsAtOnce(workload));
@@ -52,7 +53,7 @@ public final class ParallelRollout implements LintRule {
                 object.placeOf("spec", STRATEGY, ROLLING, MAX),
                 "a rolling update of %s restarts %s pods at once (maxUnavailable: %s), but %s tolerates only %s"
                     .formatted(
-                        object.displayName(), number, text, tolerance.why(), tolerance.max()))
+                        object.displayName(), number, text, tolerance.subject(), tolerance.max()))
             .latent()
             .consequence(
                 "every change of the pod template stops the cluster until these pods are ready "
@@ -63,7 +64,7 @@ public final class ParallelRollout implements LintRule {
     }
   }
 
-  private static void partition(Workload workload, Reporter reporter) {
+  private static void checkPartition(Workload workload, Reporter reporter) {
     K8sObject object = workload.object();
     String text = object.node().textAt("spec", STRATEGY, ROLLING, PARTITION);
     int number = Digits.number(text, 6);

@@ -45,7 +45,7 @@ public final class ProbeOnWrongPort implements NodeRule {
                   + "ready, or keeps restarting")
           .help("use tcpSocket instead of httpGet");
     } else if (number.isPresent() && OpenPorts.neverOpens(node, number.get())) {
-      closed(node, probe, port.place(), "port " + number.get(), reporter);
+      reportClosedPort(node, probe, port.place(), "port " + number.get(), reporter);
     }
   }
 
@@ -58,7 +58,7 @@ public final class ProbeOnWrongPort implements NodeRule {
     for (RequestedAddress address : asked) {
       if (!OpenPorts.neverOpens(node, address.port())) {
         if (asked.size() == 1) {
-          protocol(node, probe, address.port(), reporter);
+          checkProtocol(node, probe, address.port(), reporter);
         }
         return;
       }
@@ -66,7 +66,7 @@ public final class ProbeOnWrongPort implements NodeRule {
     if (!asked.isEmpty()) {
       RequestedAddress first = asked.get(0);
       Place place = probe.node().placeOf("exec", "command");
-      closed(node, probe, place, first.host() + ":" + first.port(), reporter);
+      reportClosedPort(node, probe, place, first.host() + ":" + first.port(), reporter);
     }
   }
 
@@ -74,7 +74,7 @@ public final class ProbeOnWrongPort implements NodeRule {
    * Reports a probe that runs a Kafka tool against a secured listener without a client config file.
    * By default, the tools use neither TLS nor SASL.
    */
-  private static void protocol(KafkaNode node, Probe probe, int port, Reporter reporter) {
+  private static void checkProtocol(KafkaNode node, Probe probe, int port, Reporter reporter) {
     String words = String.join(" ", probe.node().textsAt("exec", "command"));
     Optional<KafkaTool> tool = ExecProbeStartsJvm.tool(words).flatMap(KafkaTool::of);
     Optional<NodeListener> listener = node.listenerAt(port).filter(NodeListener::isSecured);
@@ -102,7 +102,7 @@ public final class ProbeOnWrongPort implements NodeRule {
     }
   }
 
-  private static void closed(
+  private static void reportClosedPort(
       KafkaNode node, Probe probe, Place place, String asked, Reporter reporter) {
     String fault =
         "connects to %s, but Kafka listens on %s".formatted(asked, OpenPorts.displayName(node));

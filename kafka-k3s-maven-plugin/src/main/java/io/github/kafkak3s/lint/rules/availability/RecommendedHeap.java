@@ -14,7 +14,8 @@ import java.util.Optional;
  * @param minRest the minimum memory to leave for the page cache and JVM overhead, in MiB
  * @param isOurs whether the manifests are generated, so that the heap is set in kafka.yaml
  */
-record RecommendedHeap(long min, long overhead, long buffer, long minRest, boolean isOurs) {
+record RecommendedHeap(
+    long min, long overhead, long buffer, long minHeadroom, boolean isGenerated) {
   private static final String BUFFER = "log.cleaner.dedupe.buffer.size";
 
   /**
@@ -81,7 +82,7 @@ record RecommendedHeap(long min, long overhead, long buffer, long minRest, boole
 
   /** Returns whether a heap leaves too little memory for the page cache. */
   boolean isTight(long heap, long limit) {
-    return limit - heap < minRest || (limit - heap) * 10 < limit * 4;
+    return limit - heap < minHeadroom || (limit - heap) * 10 < limit * 4;
   }
 
   /**
@@ -95,16 +96,16 @@ record RecommendedHeap(long min, long overhead, long buffer, long minRest, boole
       return "set " + heap(half) + (half == limit / 2 ? ", half of the memory limit" : "");
     }
     long enough = Math.max(min, limit == 0 ? 1024 : 0);
-    String memory = size(Math.max(2 * enough, enough + minRest)) + "i";
+    String memory = size(Math.max(2 * enough, enough + minHeadroom)) + "i";
     return "set %s, and %s"
         .formatted(
             heap(enough),
-            isOurs ? "resources.limits.memory: " + memory : "a memory limit of " + memory);
+            isGenerated ? "resources.limits.memory: " + memory : "a memory limit of " + memory);
   }
 
   private String heap(long mebibytes) {
     String size = size(mebibytes).toLowerCase(Locale.ROOT);
-    return isOurs ? "heap: " + size : "KAFKA_HEAP_OPTS: -Xms%s -Xmx%s".formatted(size, size);
+    return isGenerated ? "heap: " + size : "KAFKA_HEAP_OPTS: -Xms%s -Xmx%s".formatted(size, size);
   }
 
   private static String size(long mebibytes) {

@@ -33,7 +33,7 @@ final class RepeatedFormat {
   /** Returns the format command that makes the container's second start fail. */
   static Optional<Command> of(KafkaNode node, ContainerRun container) {
     boolean isKept = !node.logDirectories().isEmpty()
-        && node.logDirectories().stream().allMatch(LogDirectory::isOnLastingVolume);
+        && node.logDirectories().stream().allMatch(LogDirectory::isOnPersistentVolume);
     if (isKept && container.runs().isEmpty()) {
       return container.commands().stream().filter(RepeatedFormat::isFormat).findFirst();
     }

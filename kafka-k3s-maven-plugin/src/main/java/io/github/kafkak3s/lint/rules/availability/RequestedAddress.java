@@ -19,7 +19,7 @@ import java.util.regex.Pattern;
  * @param port the port
  */
 public record RequestedAddress(String host, int port) {
-  private static final Pattern OWN_NAME =
+  private static final Pattern HOSTNAME_CALL =
       Pattern.compile("\\$\\(hostname[^)]{0,9}\\)|`hostname[^`]{0,9}`");
   private static final Pattern ADDRESS = Pattern.compile(
       "(?<![\\w.$-])(localhost|127\\.0\\.0\\.1|\\$\\{?(?:HOSTNAME|POD_NAME|POD_IP)\\b[^\\s:/]{0,255}|%s)(?:[:/]|\\s{1,9})([0-9]{2,5})(?![0-9])");
@@ -28,11 +28,11 @@ public record RequestedAddress(String host, int port) {
    * Matches {@code || exit 1} and similar constructs, which propagate a command's failure to the
    * probe.
    */
-  private static final Pattern FAILS =
+  private static final Pattern EXITS_ON_FAILURE =
       Pattern.compile("\\|\\|\\s{0,9}[({]?\\s{0,9}(?:exit|return)\\s{1,9}[1-9][0-9]{0,2}");
 
   /** Matches shell constructs that can let a probe succeed even though the connection fails. */
-  private static final Pattern MAY_PASS =
+  private static final Pattern IGNORES_FAILURE =
       Pattern.compile("\\|\\||(?:^|\\s)!\\s|\\b(?:until|while)\\b|;\\s{0,9}(?:true|exit 0)\\s{0,9}$"
           + "|\\|\\s{0,9}(?:cat|cut|head|sed|sort|tail|tee|wc)\\b[^|;&\\n]{0,255}\\s{0,9}$");
 
@@ -40,7 +40,7 @@ public record RequestedAddress(String host, int port) {
    * Returns a probe's command together with the scripts that it calls. Returns an empty string if
    * the probe has no command, or if it can succeed even though a program in it fails.
    */
-  public static String decidingCommand(KafkaNode node, Probe probe) {
+  public static String effectiveCommand(KafkaNode node, Probe probe) {
     StringBuilder command = new StringBuilder();
     for (YamlScalar word : probe.command()) {
       command.append(word.text()).append(' ');
@@ -48,8 +48,12 @@ public record RequestedAddress(String host, int port) {
         command.append(line).append('\n');
       }
     }
-    String text = OWN_NAME.matcher(command).replaceAll("\\$HOSTNAME");
-    return MAY_PASS.matcher(FAILS.matcher(text).replaceAll("")).find() ? "" : text;
+    String text = HOSTNAME_CALL.matcher(command).replaceAll("\\$HOSTNAME");
+    return IGNORES_FAILURE
+            .matcher(EXITS_ON_FAILURE.matcher(text).replaceAll(""))
+            .find()
+        ? ""
+        : text;
   }
 
   /**
@@ -57,7 +61,7 @@ public record RequestedAddress(String host, int port) {
    * connection.
    */
   static List<RequestedAddress> of(KafkaNode node, Probe probe) {
-    String text = decidingCommand(node, probe);
+    String text = effectiveCommand(node, probe);
     List<RequestedAddress> asked = new ArrayList<>();
     if (!text.isEmpty()) {
       String pod = Pattern.quote(node.podName()) + "(?:\\.[a-z0-9.-]{1,255})?";

@@ -19,7 +19,7 @@ public final class ShortGrace implements TemplateRule {
     Workload workload = node.workload();
     String written = workload.podSpec().textAt(FIELD);
     int seconds = written.isEmpty() ? 30 : Digits.number(written, 2);
-    if (seconds >= 0 && seconds < 60 && node.keepsLog()) {
+    if (seconds >= 0 && seconds < 60 && node.hasPersistentLog()) {
       reporter
           .at(
               workload.podPlaceOf(FIELD),

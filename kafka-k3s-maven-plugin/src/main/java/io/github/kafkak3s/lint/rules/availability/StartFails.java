@@ -37,14 +37,15 @@ public final class StartFails implements LintRule {
     for (Workload workload : bundle.workloads()) {
       for (Container container : workload.allContainers()) {
         NonExecutableScript.of(workload, container)
-            .ifPresent(program -> notExecutable(workload, container, program, reporter));
+            .ifPresent(program -> reportNotExecutable(workload, container, program, reporter));
       }
     }
     for (KafkaNode node : bundle.firstNodes()) {
       for (ContainerRun container : node.runs()) {
-        RepeatedFormat.of(node, container).ifPresent(format -> secondStart(node, format, reporter));
+        RepeatedFormat.of(node, container)
+            .ifPresent(format -> reportRepeatedFormat(node, format, reporter));
       }
-      BackgroundStart.of(node).ifPresent(place -> background(node, place, reporter));
+      BackgroundStart.of(node).ifPresent(place -> reportBackgroundStart(node, place, reporter));
     }
     Set<Place> reported = new HashSet<>();
     for (KafkaNode node : bundle.nodes()) {
@@ -67,7 +68,7 @@ public final class StartFails implements LintRule {
     }
   }
 
-  private static void notExecutable(
+  private static void reportNotExecutable(
       Workload workload, Container container, YamlScalar program, Reporter reporter) {
     reporter
         .at(
@@ -81,7 +82,7 @@ public final class StartFails implements LintRule {
             .formatted(program.text()));
   }
 
-  private static void secondStart(KafkaNode node, Command format, Reporter reporter) {
+  private static void reportRepeatedFormat(KafkaNode node, Command format, Reporter reporter) {
     reporter
         .at(
             format.place(),
@@ -94,7 +95,7 @@ public final class StartFails implements LintRule {
         .help("add --ignore-formatted to the command");
   }
 
-  private static void background(KafkaNode node, Place place, Reporter reporter) {
+  private static void reportBackgroundStart(KafkaNode node, Place place, Reporter reporter) {
     reporter
         .at(
             place,

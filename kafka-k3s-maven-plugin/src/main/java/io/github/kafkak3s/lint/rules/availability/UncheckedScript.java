@@ -23,7 +23,7 @@ public final class UncheckedScript implements TemplateRule {
         LocatedText script = run.scripts().get(i);
         run.runs().get(i).commands().stream()
             .filter(command -> command.failure() == Command.Failure.IGNORED)
-            .filter(UncheckedScript::matters)
+            .filter(UncheckedScript::isRequiredStep)
             .filter(command -> !isDeliberate(script, command))
             .forEach(command -> report(reporter, run, command));
       }
@@ -47,7 +47,7 @@ public final class UncheckedScript implements TemplateRule {
     return false;
   }
 
-  private static boolean matters(Command command) {
+  private static boolean isRequiredStep(Command command) {
     return STEPS.contains(command.name())
         && (!command.name().startsWith("kafka-storage")
             || command.arguments().indexOf(ShellText.of("format")) == 0);

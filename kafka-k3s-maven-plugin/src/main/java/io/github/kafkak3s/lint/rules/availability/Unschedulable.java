@@ -19,7 +19,7 @@ public final class Unschedulable implements LintRule {
   public void check(ManifestModel bundle, Reporter reporter) {
     List<KubernetesNode> nodes = bundle.context().nodes().orElse(List.of());
     for (Workload workload : bundle.kafkaWorkloads()) {
-      label(workload, reporter);
+      checkTopologyKey(workload, reporter);
       if (!nodes.isEmpty() && workload.replicas() > 0) {
         check(workload, nodes, reporter);
       }
@@ -30,8 +30,8 @@ public final class Unschedulable implements LintRule {
    * Reports a {@code DoNotSchedule} topology spread constraint whose topology key exists on no
    * node.
    */
-  private static void label(Workload workload, Reporter reporter) {
-    for (YamlNode each : PodPlacement.missed(workload)) {
+  private static void checkTopologyKey(Workload workload, Reporter reporter) {
+    for (YamlNode each : PodPlacement.termsWithMisspeltKey(workload)) {
       if (each.textAt("whenUnsatisfiable").equals("DoNotSchedule")) {
         reporter
             .at(
@@ -40,16 +40,17 @@ public final class Unschedulable implements LintRule {
                         + "label")
                     .formatted(workload.displayName(), each.textAt("topologyKey")))
             .consequence("the pods stay Pending")
-            .help("set topologyKey: %s".formatted(PodPlacement.missedKey(each).orElseThrow()));
+            .help("set topologyKey: %s"
+                .formatted(PodPlacement.intendedTopologyKey(each).orElseThrow()));
       }
     }
   }
 
   private static void check(Workload workload, List<KubernetesNode> nodes, Reporter reporter) {
-    List<NodeFit.Misfit> misfits = new ArrayList<>();
+    List<NodeFit.UnmetRequirement> misfits = new ArrayList<>();
     boolean mayTolerate = NodeFit.mayTolerate(workload);
     for (KubernetesNode node : nodes) {
-      Optional<NodeFit.Misfit> misfit = NodeFit.of(workload, node);
+      Optional<NodeFit.UnmetRequirement> misfit = NodeFit.of(workload, node);
       if (misfit.isEmpty() && (node.isSchedulable() || mayTolerate)) {
         return;
       }
@@ -59,9 +60,12 @@ public final class Unschedulable implements LintRule {
       report(workload, reporter);
       return;
     }
-    NodeFit.Misfit first = misfits.get(0);
-    List<String> shown =
-        misfits.stream().map(NodeFit.Misfit::host).distinct().limit(MAX_SHOWN).toList();
+    NodeFit.UnmetRequirement first = misfits.get(0);
+    List<String> shown = misfits.stream()
+        .map(NodeFit.UnmetRequirement::host)
+        .distinct()
+        .limit(MAX_SHOWN)
+        .toList();
     reporter
         .at(
             first.node().place(),

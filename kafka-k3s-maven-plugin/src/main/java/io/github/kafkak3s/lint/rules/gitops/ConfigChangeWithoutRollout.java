@@ -19,7 +19,9 @@ public final class ConfigChangeWithoutRollout implements WorkloadRule {
 
   @Override
   public void check(Workload workload, Reporter reporter) {
-    if (reporter.bundle().context().isOurs() || workload.isWatched() || hasChecksum(workload)) {
+    if (reporter.bundle().context().isGenerated()
+        || workload.restartsOnConfigChange()
+        || hasChecksum(workload)) {
       return;
     }
     for (Reference reference : Reference.of(workload)) {
@@ -28,7 +30,7 @@ public final class ConfigChangeWithoutRollout implements WorkloadRule {
             .bundle()
             .set()
             .find("ConfigMap", workload.object().namespace(), reference.name())
-            .filter(configMap -> !isFixed(configMap))
+            .filter(configMap -> !isImmutableOrHashed(configMap))
             .ifPresent(configMap -> report(workload, configMap, reporter));
       }
     }
@@ -57,7 +59,7 @@ public final class ConfigChangeWithoutRollout implements WorkloadRule {
    * Returns whether a ConfigMap is immutable or has a hashed name, so that a content change creates
    * a new object.
    */
-  private static boolean isFixed(K8sObject configMap) {
+  private static boolean isImmutableOrHashed(K8sObject configMap) {
     return configMap.node().textAt("immutable").equals("true")
         || HASHED.matcher(configMap.name()).find();
   }

@@ -25,7 +25,7 @@ public final class CrdAssumed implements LintRule {
     for (K8sObject object : bundle.set().objects()) {
       String group = object.group();
       boolean isServed = ApiGroups.isBuiltIn(group)
-          || ApiGroups.isOfK3s(group)
+          || ApiGroups.isInstalledByK3s(group)
           || group.equals("argoproj.io")
           || group.endsWith(".toolkit.fluxcd.io");
       if (!isServed && !object.hasSyncOption(SKIP) && known.add(group)) {

@@ -14,24 +14,24 @@ import java.util.Set;
 
 /** KK9012: reports sync options that delete and recreate objects that hold data. */
 public final class DangerousSyncOption implements LintRule {
-  private static final Set<String> HOLDING = Set.of("StatefulSet", "PersistentVolumeClaim");
+  private static final Set<String> KINDS_WITH_DATA = Set.of("StatefulSet", "PersistentVolumeClaim");
   /** {@code Replace=true} deletes objects only in combination with this option. */
   private static final String FORCE = "Force=true";
 
-  private static final String OF_FLUX = "kustomize.toolkit.fluxcd.io/force";
+  private static final String FLUX_FORCE_ANNOTATION = "kustomize.toolkit.fluxcd.io/force";
 
   @Override
   public void check(ManifestModel bundle, Reporter reporter) {
     List<K8sObject> objects = bundle.set().objects();
     List<K8sObject> holding =
-        objects.stream().filter(each -> HOLDING.contains(each.kind())).toList();
-    holding.forEach(object -> own(object, reporter));
+        objects.stream().filter(each -> KINDS_WITH_DATA.contains(each.kind())).toList();
+    holding.forEach(object -> checkAnnotations(object, reporter));
     if (!holding.isEmpty()) {
-      objects.forEach(object -> outer(object, reporter));
+      objects.forEach(object -> checkApplication(object, reporter));
     }
   }
 
-  private static void own(K8sObject object, Reporter reporter) {
+  private static void checkAnnotations(K8sObject object, Reporter reporter) {
     if (object.hasSyncOption(FORCE)) {
       Place place = object.keyPlaceOf("metadata", "annotations", K8sObject.SYNC_OPTIONS);
       Reporter.FindingBuilder report = report(place, FORCE, object, reporter);
@@ -41,9 +41,15 @@ public final class DangerousSyncOption implements LintRule {
             .consequence("every sync deletes the claim, and its data as soon as the pod restarts");
       }
     }
-    if (object.node().textAt("metadata", "annotations", OF_FLUX).equalsIgnoreCase("enabled")) {
+    if (object
+        .node()
+        .textAt("metadata", "annotations", FLUX_FORCE_ANNOTATION)
+        .equalsIgnoreCase("enabled")) {
       report(
-          object.keyPlaceOf("metadata", "annotations", OF_FLUX), "Flux's force", object, reporter);
+          object.keyPlaceOf("metadata", "annotations", FLUX_FORCE_ANNOTATION),
+          "Flux's force",
+          object,
+          reporter);
     }
   }
 
@@ -51,7 +57,7 @@ public final class DangerousSyncOption implements LintRule {
    * Checks the sync options of an Argo CD Application or a Flux Kustomization, which apply to all
    * objects that it manages.
    */
-  private static void outer(K8sObject object, Reporter reporter) {
+  private static void checkApplication(K8sObject object, Reporter reporter) {
     if (object.is("Application") && object.group().equals("argoproj.io")) {
       for (YamlNode item : object.node().itemsAt("spec", "syncPolicy", "syncOptions")) {
         if (item instanceof YamlScalar option && option.text().equals(FORCE)) {

@@ -29,7 +29,7 @@ public final class DriftProneForm implements LintRule {
       Set.of("requests", "limits", "labels", "annotations", "nodeSelector");
 
   /** API groups whose objects have duration fields. */
-  private static final Set<String> HAVE_DURATIONS =
+  private static final Set<String> GROUPS_WITH_DURATIONS =
       Set.of("cert-manager.io", "external-secrets.io");
 
   private static final Set<String> DURATIONS = Set.of("duration", "renewBefore", "refreshInterval");
@@ -38,18 +38,18 @@ public final class DriftProneForm implements LintRule {
   @Override
   public void check(ManifestModel bundle, Reporter reporter) {
     // Flux is not affected: it uses server-side apply, so the API server computes the diff.
-    boolean byArgo =
-        bundle.context().isOurs() || bundle.set().objects().stream().anyMatch(K8sObject::isOfArgo);
+    boolean byArgo = bundle.context().isGenerated()
+        || bundle.set().objects().stream().anyMatch(K8sObject::usesArgoCd);
     if (!byArgo) {
       return;
     }
     for (K8sObject object : bundle.set().objects()) {
       if (ApiGroups.isBuiltIn(object.group())) {
         visit(object.node(), reporter);
-      } else if (HAVE_DURATIONS.contains(object.group())) {
+      } else if (GROUPS_WITH_DURATIONS.contains(object.group())) {
         for (YamlMap.Entry entry : object.node().entriesAt("spec")) {
           if (DURATIONS.contains(entry.name())) {
-            stored(entry, Durations::canonical, reporter);
+            checkCanonicalForm(entry, Durations::canonical, reporter);
           }
         }
       }
@@ -59,12 +59,12 @@ public final class DriftProneForm implements LintRule {
   private static void visit(YamlNode node, Reporter reporter) {
     node.itemsAt().forEach(item -> visit(item, reporter));
     for (YamlMap.Entry entry : node.entriesAt()) {
-      form(entry, reporter);
+      checkEntry(entry, reporter);
       visit(entry.value(), reporter);
     }
   }
 
-  private static void form(YamlMap.Entry entry, Reporter reporter) {
+  private static void checkEntry(YamlMap.Entry entry, Reporter reporter) {
     String name = entry.name();
     YamlNode value = entry.value();
     if (QUANTITIES.contains(name) && value instanceof YamlMap amounts) {
@@ -102,11 +102,11 @@ public final class DriftProneForm implements LintRule {
   }
 
   private static void quantity(YamlMap.Entry entry, Reporter reporter) {
-    stored(entry, text -> Quantity.parse(text).map(Quantity::canonical), reporter);
+    checkCanonicalForm(entry, text -> Quantity.parse(text).map(Quantity::canonical), reporter);
   }
 
   /** Reports a value that differs from the normalized form that the API server stores. */
-  private static void stored(
+  private static void checkCanonicalForm(
       YamlMap.Entry entry, Function<String, Optional<String>> form, Reporter reporter) {
     if (entry.value() instanceof YamlScalar scalar) {
       String text = scalar.text();

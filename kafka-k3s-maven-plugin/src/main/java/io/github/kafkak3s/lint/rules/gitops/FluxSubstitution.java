@@ -20,7 +20,7 @@ import java.util.regex.Pattern;
  * For generated bundles the severity is info, because it is unknown whether Flux applies them.
  */
 public final class FluxSubstitution implements LintRule {
-  private static final String SWITCH = "kustomize.toolkit.fluxcd.io/substitute";
+  private static final String SUBSTITUTE_ANNOTATION = "kustomize.toolkit.fluxcd.io/substitute";
   private static final String FLUX = "kustomize.toolkit.fluxcd.io";
   private static final Pattern VARIABLE = Pattern.compile("(?s)\\$\\{(\\w++)(?::-.*)?}");
 
@@ -32,12 +32,12 @@ public final class FluxSubstitution implements LintRule {
         builds.add(object);
       }
     }
-    if (builds.isEmpty() && !bundle.context().isOurs()) {
+    if (builds.isEmpty() && !bundle.context().isGenerated()) {
       return;
     }
     for (K8sObject object : bundle.set().objects()) {
-      boolean isOff = "disabled".equals(object.annotations().get(SWITCH))
-          || "disabled".equals(object.labels().get(SWITCH));
+      boolean isOff = "disabled".equals(object.annotations().get(SUBSTITUTE_ANNOTATION))
+          || "disabled".equals(object.labels().get(SUBSTITUTE_ANNOTATION));
       if (!isOff && !object.group().endsWith(".toolkit.fluxcd.io")) {
         for (YamlScalar scalar : object.node().scalarsAt()) {
           if (scalar.text().indexOf('$') >= 0) {
@@ -59,7 +59,7 @@ public final class FluxSubstitution implements LintRule {
       } else if (text.charAt(i) == '$' && (next == '$' || next == '{')) {
         int end = next == '$' ? i + 1 : text.indexOf('}', i);
         String found = text.substring(i, end < 0 ? text.length() : end + 1);
-        if (!isMeant(found, builds)) {
+        if (!isFluxVariable(found, builds)) {
           report(scalar.placeOfLine(line), found, object, !builds.isEmpty(), reporter);
           return;
         }
@@ -72,7 +72,7 @@ public final class FluxSubstitution implements LintRule {
    * Returns whether a Flux Kustomization defines the variable, or may define it through
    * {@code substituteFrom}.
    */
-  private static boolean isMeant(String text, List<K8sObject> builds) {
+  private static boolean isFluxVariable(String text, List<K8sObject> builds) {
     Matcher variable = VARIABLE.matcher(text);
     return variable.matches()
         && builds.stream()
@@ -94,6 +94,6 @@ public final class FluxSubstitution implements LintRule {
         .consequence(
             "Flux replaces an unknown variable with an empty string or fails the Kustomization,"
                 + " and replaces $$ with $")
-        .help("annotate the object: " + SWITCH + ": disabled");
+        .help("annotate the object: " + SUBSTITUTE_ANNOTATION + ": disabled");
   }
 }

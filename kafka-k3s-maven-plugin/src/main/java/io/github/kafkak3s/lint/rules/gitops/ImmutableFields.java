@@ -17,7 +17,7 @@ public final class ImmutableFields implements WorkloadRule {
 
   @Override
   public void check(Workload workload, Reporter reporter) {
-    if (!reporter.bundle().context().isOurs()
+    if (!reporter.bundle().context().isGenerated()
         && workload.object().is("StatefulSet")
         && workload.object().node().at("spec") instanceof YamlMap spec) {
       List<Place> places = spec.entries().stream()

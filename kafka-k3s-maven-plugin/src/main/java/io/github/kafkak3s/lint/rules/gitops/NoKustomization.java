@@ -21,7 +21,7 @@ public final class NoKustomization implements LintRule {
     ManifestSet set = bundle.set();
     Optional<Place> place = bundle.place();
     // An error that breaks the Kustomize build may also be the reason that no brokers were found.
-    if (place.isEmpty() && (set.kustomized().faults().isEmpty() || !namesKafka(set))) {
+    if (place.isEmpty() && (set.kustomized().problems().isEmpty() || !mentionsKafka(set))) {
       return;
     }
     if (set.kustomizations().isEmpty()) {
@@ -32,8 +32,8 @@ public final class NoKustomization implements LintRule {
           .help("add a kustomization.yaml that lists the files");
       return;
     }
-    List<Kustomized.Fault> faults = set.kustomized().faults();
-    List<Kustomized.Fault> invalid = faults.stream()
+    List<Kustomized.Problem> faults = set.kustomized().problems();
+    List<Kustomized.Problem> invalid = faults.stream()
         .filter(fault -> fault.effect() == Kustomized.Effect.INVALID)
         .toList();
     (invalid.isEmpty() ? faults : invalid).forEach(fault -> report(fault, reporter));
@@ -53,12 +53,12 @@ public final class NoKustomization implements LintRule {
     }
   }
 
-  private static boolean namesKafka(ManifestSet set) {
+  private static boolean mentionsKafka(ManifestSet set) {
     return set.texts().entrySet().stream()
         .anyMatch(file -> file.getKey().contains("kafka") || file.getValue().contains("kafka"));
   }
 
-  private static void report(Kustomized.Fault fault, Reporter reporter) {
+  private static void report(Kustomized.Problem fault, Reporter reporter) {
     Reporter.FindingBuilder finding =
         reporter.at(fault.place(), fault.message()).help(fault.help()).affectsKafka();
     switch (fault.effect()) {

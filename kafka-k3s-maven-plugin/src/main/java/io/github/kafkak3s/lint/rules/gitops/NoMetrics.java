@@ -20,7 +20,7 @@ public final class NoMetrics implements LintRule {
   private static final List<String> SCRAPERS = List.of("Monitor", "Scrape", "Probe");
 
   /** Keywords that identify a metrics exporter in a name, image, port or environment variable. */
-  private static final List<String> SIGNS =
+  private static final List<String> EXPORTER_KEYWORDS =
       List.of("exporter", "metrics", "prometheus", "jmx", "JMX", "javaagent", "jolokia");
 
   @Override
@@ -52,19 +52,19 @@ public final class NoMetrics implements LintRule {
 
   private static boolean hasMetrics(Workload workload) {
     return isAnnotated(workload.template())
-        || isNamed(workload.object().name())
+        || hasExporterKeyword(workload.object().name())
         || workload.containers().stream().anyMatch(NoMetrics::hasMetrics);
   }
 
   private static boolean hasMetrics(Container container) {
-    return isNamed(container.name())
-        || isNamed(container.image().text())
+    return hasExporterKeyword(container.name())
+        || hasExporterKeyword(container.image().text())
         || Stream.of("env", "ports", "command", "args")
             .flatMap(field -> container.node().scalarsAt(field).stream())
-            .anyMatch(scalar -> isNamed(scalar.text()));
+            .anyMatch(scalar -> hasExporterKeyword(scalar.text()));
   }
 
-  private static boolean isNamed(String text) {
-    return SIGNS.stream().anyMatch(text::contains);
+  private static boolean hasExporterKeyword(String text) {
+    return EXPORTER_KEYWORDS.stream().anyMatch(text::contains);
   }
 }

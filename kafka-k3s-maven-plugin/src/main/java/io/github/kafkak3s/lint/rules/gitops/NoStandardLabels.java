@@ -24,7 +24,7 @@ public final class NoStandardLabels implements LintRule {
       return;
     }
     Workload workload = first.get();
-    Optional<Workload> other = selectedToo(bundle, workload);
+    Optional<Workload> other = otherSelectedWorkload(bundle, workload);
     boolean isLabelled = Stream.of(workload.object().labels(), workload.podLabels())
         .flatMap(labels -> labels.keySet().stream())
         .anyMatch(label -> label.startsWith(STANDARD));
@@ -48,7 +48,7 @@ public final class NoStandardLabels implements LintRule {
     other.ifPresent(each -> report.related(each.object().place(), "also matched"));
   }
 
-  private static Optional<Workload> selectedToo(ManifestModel bundle, Workload workload) {
+  private static Optional<Workload> otherSelectedWorkload(ManifestModel bundle, Workload workload) {
     Selector selector = Selector.of(workload.object().node().at("spec", "selector"));
     return selector.isEmpty()
         ? Optional.empty()

@@ -9,13 +9,13 @@ import java.util.List;
 
 /** KK9011: reports objects that hold data and are not protected from pruning by Argo CD or Flux. */
 public final class UnprotectedData implements LintRule {
-  private static final String OF_FLUX = "kustomize.toolkit.fluxcd.io/prune";
+  private static final String FLUX_PRUNE_ANNOTATION = "kustomize.toolkit.fluxcd.io/prune";
 
   @Override
   public void check(ManifestModel bundle, Reporter reporter) {
-    boolean isOurs = bundle.context().isOurs();
-    boolean byArgo = isOurs || bundle.set().objects().stream().anyMatch(K8sObject::isOfArgo);
-    boolean byFlux = isOurs || bundle.set().objects().stream().anyMatch(K8sObject::isOfFlux);
+    boolean isOurs = bundle.context().isGenerated();
+    boolean byArgo = isOurs || bundle.set().objects().stream().anyMatch(K8sObject::usesArgoCd);
+    boolean byFlux = isOurs || bundle.set().objects().stream().anyMatch(K8sObject::usesFlux);
     for (K8sObject object : bundle.set().objects()) {
       if (!holdsData(bundle, object)) {
         continue;
@@ -26,8 +26,12 @@ public final class UnprotectedData implements LintRule {
           && !object.hasSyncOption("Prune=confirm")) {
         missing.add(K8sObject.SYNC_OPTIONS + ": Prune=false,Delete=false");
       }
-      if (byFlux && !object.annotations().getOrDefault(OF_FLUX, "").equalsIgnoreCase("disabled")) {
-        missing.add(OF_FLUX + ": disabled");
+      if (byFlux
+          && !object
+              .annotations()
+              .getOrDefault(FLUX_PRUNE_ANNOTATION, "")
+              .equalsIgnoreCase("disabled")) {
+        missing.add(FLUX_PRUNE_ANNOTATION + ": disabled");
       }
       if (!missing.isEmpty()) {
         reporter

@@ -60,13 +60,13 @@ public final class ConfigFileNotRead implements LintRule {
             node.start().configPath().isPresent()
                 ? "pass this file to kafka-server-start instead of "
                     + node.start().configPath().get()
-                : place(node))
+                : mountHelp(node))
         .related(file.mount().place(), "mounted here")
         .related(node.start().place(), "started here");
   }
 
   /** Returns help text that explains how to make Kafka read a properties file. */
-  static String place(KafkaNode node) {
+  static String mountHelp(KafkaNode node) {
     return node.image().readFiles().isEmpty()
         ? "pass this file to kafka-server-start in the command, or set the options as environment"
             + " variables"

@@ -18,7 +18,7 @@ public final class ForeignImageVariable implements TemplateRule {
   private static final String CLUSTER_ID = "CLUSTER_ID";
   private static final String BITNAMI_CLUSTER_ID = "KAFKA_KRAFT_CLUSTER_ID";
 
-  private static final Set<String> OF_WURSTMEISTER = Set.of(
+  private static final Set<String> WURSTMEISTER_VARIABLES = Set.of(
       "BROKER_ID_COMMAND",
       "HOSTNAME_COMMAND",
       "KAFKA_CREATE_TOPICS",
@@ -32,7 +32,7 @@ public final class ForeignImageVariable implements TemplateRule {
     }
     Set<String> used = node.usedVariables();
     for (Variable variable : node.environment().all()) {
-      reader(node, variable.name())
+      imageThatReads(node, variable.name())
           .filter(reader -> !used.contains(variable.name()))
           .ifPresent(reader -> report(reporter, node, variable, reader));
     }
@@ -44,7 +44,7 @@ public final class ForeignImageVariable implements TemplateRule {
    */
   public static String causeFor(KafkaNode node, String option) {
     for (Variable variable : node.environment().all()) {
-      if (reader(node, variable.name()).isPresent()
+      if (imageThatReads(node, variable.name()).isPresent()
           && other(node.image()).option(variable.name()).filter(option::equals).isPresent()) {
         return "KK4017";
       }
@@ -53,19 +53,19 @@ public final class ForeignImageVariable implements TemplateRule {
   }
 
   /** Returns the image that reads a variable, if the node's own image does not read it. */
-  private static Optional<String> reader(KafkaNode node, String name) {
-    if (OF_WURSTMEISTER.contains(name) && node.image().setByCommand(name).isEmpty()) {
+  private static Optional<String> imageThatReads(KafkaNode node, String name) {
+    if (WURSTMEISTER_VARIABLES.contains(name) && node.image().setByCommand(name).isEmpty()) {
       return Optional.of("wurstmeister/kafka");
     }
-    if (node.image().takesEveryVariable() && KafkaImage.BITNAMI.isOwnVariable(name)) {
+    if (node.image().mapsAllKafkaVariables() && KafkaImage.BITNAMI.isOwnVariable(name)) {
       return Optional.of(KafkaImage.BITNAMI.displayName());
     }
     boolean isOfOthers = node.image() == KafkaImage.BITNAMI
-        && (name.equals(CLUSTER_ID) || isOptionOfOthers(node, name));
+        && (name.equals(CLUSTER_ID) || isConfluentStyleOption(node, name));
     return isOfOthers ? Optional.of(OTHERS) : Optional.empty();
   }
 
-  private static boolean isOptionOfOthers(KafkaNode node, String name) {
+  private static boolean isConfluentStyleOption(KafkaNode node, String name) {
     return KafkaImage.BITNAMI.option(name).isEmpty()
         && KafkaImage.CONFLUENT
             .option(name)
@@ -83,8 +83,8 @@ public final class ForeignImageVariable implements TemplateRule {
         .at(
             variable.place(),
             "%s is read by %s, not by %s".formatted(variable.name(), reader, image))
-        .consequence(made + instead(node, variable.name()))
-        .help(here(node.image(), variable.name())
+        .consequence(made + describeEffectiveValue(node, variable.name()))
+        .help(equivalentVariable(node.image(), variable.name())
             .filter(name -> !isSet(node, name))
             .map(name -> "rename it to %s, or use that image".formatted(name))
             .orElse("remove it, or use that image"))
@@ -97,7 +97,7 @@ public final class ForeignImageVariable implements TemplateRule {
   }
 
   /** Returns the equivalent variable name for the given image. */
-  private static Optional<String> here(KafkaImage image, String name) {
+  private static Optional<String> equivalentVariable(KafkaImage image, String name) {
     return switch (name) {
       case CLUSTER_ID -> Optional.of(BITNAMI_CLUSTER_ID);
       case BITNAMI_CLUSTER_ID -> Optional.of(CLUSTER_ID);
@@ -110,7 +110,7 @@ public final class ForeignImageVariable implements TemplateRule {
   }
 
   /** Describes the value that takes effect instead of the ignored variable. */
-  private static String instead(KafkaNode node, String name) {
+  private static String describeEffectiveValue(KafkaNode node, String name) {
     if (name.equals(CLUSTER_ID)) {
       return "the disk is formatted with another cluster id, a random one if none is set";
     }

@@ -27,7 +27,8 @@ public final class FrozenImage implements LintRule {
   private static final Set<String> EMPTY =
       Set.of("bitnami/etcd", "bitnami/kafka", "bitnami/kafka-exporter", "bitnami/zookeeper");
 
-  private static final Set<String> IDLE = Set.of("wurstmeister/kafka", "wurstmeister/zookeeper");
+  private static final Set<String> UNMAINTAINED =
+      Set.of("wurstmeister/kafka", "wurstmeister/zookeeper");
 
   /** Matches repositories that hold Helm charts, which are not runnable images. */
   private static final Pattern CHARTS = Pattern.compile("(.*/)?(bitnamicharts|strimzi-helm)/.*");
@@ -57,12 +58,12 @@ public final class FrozenImage implements LintRule {
           .at(place, shown + (isChart ? " is" : " looks like") + " a Helm chart, not an image")
           .severity(isChart ? ERROR : WARNING)
           .consequence("a chart has no program to run: the container never starts")
-          .help("use " + other(image) + "; a chart is installed by helm");
+          .help("use " + suggestedImage(image) + "; a chart is installed by helm");
       return;
     }
     Optional<String> withdrawn = withdrawn(image);
-    String repository = ofHub(image.repository());
-    boolean isIdle = repository.startsWith("bitnamilegacy/") || IDLE.contains(repository);
+    String repository = dockerHubRepository(image.repository());
+    boolean isIdle = repository.startsWith("bitnamilegacy/") || UNMAINTAINED.contains(repository);
     if (withdrawn.isEmpty() && !isIdle) {
       return;
     }
@@ -74,10 +75,10 @@ public final class FrozenImage implements LintRule {
             .at(place, "the image " + shown + " is no longer updated")
             .severity(WARNING)
             .consequence("the image gets no security fixes and no newer Kafka release");
-    report.help("use " + other(image) + ", or a copy of the image in your own registry");
+    report.help("use " + suggestedImage(image) + ", or a copy of the image in your own registry");
   }
 
-  private static String other(ImageRef image) {
+  private static String suggestedImage(ImageRef image) {
     return image.repository().endsWith("/kafka")
         ? "apache/kafka"
         : "another image of the same program";
@@ -91,7 +92,7 @@ public final class FrozenImage implements LintRule {
     if (image.repository().startsWith("public.ecr.aws/bitnami/")) {
       return Optional.of("public.ecr.aws/bitnami was removed in June 2026");
     }
-    String repository = ofHub(image.repository());
+    String repository = dockerHubRepository(image.repository());
     if (!repository.startsWith("bitnami/")
         || image.tag().isEmpty() && image.digest().isPresent()) {
       return Optional.empty();
@@ -107,7 +108,7 @@ public final class FrozenImage implements LintRule {
   /**
    * Returns the Docker Hub repository name, or an empty string if the image is in another registry.
    */
-  private static String ofHub(String repository) {
+  private static String dockerHubRepository(String repository) {
     int slash = repository.indexOf('/');
     String first = slash < 0 ? "" : repository.substring(0, slash);
     if (HUB.contains(first)) {

@@ -15,7 +15,7 @@ public final class HiddenImageFiles implements TemplateRule {
   public void check(KafkaNode node, Reporter reporter) {
     for (String program :
         node.isStartedByImage() ? node.image().startPrograms() : List.<String>of()) {
-      hiding(node, program)
+      hidingMount(node, program)
           .ifPresent(mount -> reporter
               .at(mount.place(), hides(mount, program))
               .consequence("the container exits before Kafka starts (no such file or directory)")
@@ -26,12 +26,12 @@ public final class HiddenImageFiles implements TemplateRule {
 
   private static void logging(KafkaNode node, Reporter reporter) {
     String directory = node.image().configDirectory().orElse("");
-    if (!node.image().takesEveryVariable() || !node.environment().lacks("KAFKA_LOG4J_OPTS")) {
+    if (!node.image().mapsAllKafkaVariables() || !node.environment().lacks("KAFKA_LOG4J_OPTS")) {
       return;
     }
     String file =
         directory + (node.release().has(Threshold.LOG4J2) ? "/log4j2.yaml" : "/log4j.properties");
-    hiding(node, file)
+    hidingMount(node, file)
         .filter(mount -> needsLogging(node, mount))
         .filter(mount ->
             node.files().stream().noneMatch(each -> each.path().startsWith(directory + "/log4j")))
@@ -56,7 +56,7 @@ public final class HiddenImageFiles implements TemplateRule {
   }
 
   /** Returns the mount that is known to hide the image's file at the given path. */
-  private static Optional<Mount> hiding(KafkaNode node, String path) {
+  private static Optional<Mount> hidingMount(KafkaNode node, String path) {
     return node.container()
         .mountOf(path)
         .filter(mount -> !mount.path().equals(path))

@@ -47,7 +47,7 @@ public final class JmxPortInEnv implements TemplateRule {
     for (String field : List.of("startupProbe", "livenessProbe", "readinessProbe")) {
       Optional<Probe> probe = Probe.of(node.container(), field);
       Optional<String> tool =
-          probe.flatMap(each -> tool(RequestedAddress.decidingCommand(node, each), name));
+          probe.flatMap(each -> tool(RequestedAddress.effectiveCommand(node, each), name));
       if (tool.isPresent() && node.image().hasJava()) {
         reporter
             .at(
@@ -87,6 +87,8 @@ public final class JmxPortInEnv implements TemplateRule {
           .formatted(port.what());
     }
     return "set it only in the command that starts Kafka"
-        + (node.image().takesEveryVariable() ? ", or set the port by KAFKA_JMX_PORT instead" : "");
+        + (node.image().mapsAllKafkaVariables()
+            ? ", or set the port by KAFKA_JMX_PORT instead"
+            : "");
   }
 }

@@ -24,7 +24,7 @@ public final class OptionInTwoPlaces implements TemplateRule {
       return;
     }
     Map<String, ConfigFile.Entry> written = new LinkedHashMap<>();
-    node.meantFiles().forEach(file -> written.putAll(entries(file)));
+    node.intendedConfigFiles().forEach(file -> written.putAll(entries(file)));
     node.readFile().ifPresent(file -> written.putAll(entries(file)));
     for (Variable variable : node.environment().all()) {
       node.image()

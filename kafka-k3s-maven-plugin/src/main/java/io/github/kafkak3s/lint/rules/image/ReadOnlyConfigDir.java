@@ -13,7 +13,7 @@ import java.util.Optional;
 public final class ReadOnlyConfigDir implements TemplateRule {
   @Override
   public void check(KafkaNode node, Reporter reporter) {
-    if (node.image().takesEveryVariable() && node.isStartedByImage()) {
+    if (node.image().mapsAllKafkaVariables() && node.isStartedByImage()) {
       String file = node.image().writtenFile().orElseThrow();
       for (String path : List.of(file, node.image().configDirectory().orElseThrow())) {
         Optional<Mount> mount = node.container().mountOf(path);
@@ -39,6 +39,6 @@ public final class ReadOnlyConfigDir implements TemplateRule {
                     node.container().image().text(),
                     path))
         .consequence("the entrypoint exits before Kafka starts (read-only file system)")
-        .help(ConfigFileNotRead.place(node));
+        .help(ConfigFileNotRead.mountHelp(node));
   }
 }

@@ -69,6 +69,6 @@ public final class ReadOnlyRoot implements TemplateRule {
       Optional<String> path = node.environment().text("LOG_DIR");
       return path.isPresent() && path.get().startsWith("/") ? path : Optional.empty();
     }
-    return node.image().takesEveryVariable() ? node.image().logDirectory() : Optional.empty();
+    return node.image().mapsAllKafkaVariables() ? node.image().logDirectory() : Optional.empty();
   }
 }

@@ -50,13 +50,14 @@ public final class ServiceLinkEnv implements LintRule {
   @Override
   public void check(ManifestModel bundle, Reporter reporter) {
     for (KafkaNode node : bundle.firstNodes()) {
-      if (!node.image().takesEveryVariable()
+      if (!node.image().mapsAllKafkaVariables()
           || !node.isStartedByImage()
           || node.workload().podSpec().textAt(FIELD).equals("false")) {
         continue;
       }
       for (Service service : bundle.services()) {
-        List<String> left = isInjected(node, service) ? left(node, service) : List.of();
+        List<String> left =
+            isInjected(node, service) ? injectedVariables(node, service) : List.of();
         if (!left.isEmpty()) {
           report(reporter, node, service, left);
         }
@@ -127,7 +128,7 @@ public final class ServiceLinkEnv implements LintRule {
    * Returns the variables that Kubernetes sets for a Service and that no script unsets (Kubernetes
    * page "Service", "Environment variables"; {@code envvars.go} of the kubelet).
    */
-  private static List<String> left(KafkaNode node, Service service) {
+  private static List<String> injectedVariables(KafkaNode node, Service service) {
     String prefix = prefix(service);
     List<String> all =
         new ArrayList<>(List.of(prefix + PORT, prefix + "_SERVICE_HOST", prefix + "_SERVICE_PORT"));
@@ -142,13 +143,13 @@ public final class ServiceLinkEnv implements LintRule {
     }
     // A variable of the pod takes precedence, even if it is empty.
     all.removeIf(name ->
-        node.environment().takesAway(name) || node.environment().get(name).isPresent());
+        node.environment().isUnsetByScript(name) || node.environment().get(name).isPresent());
     return all;
   }
 
   private static void report(
       Reporter reporter, KafkaNode node, Service service, List<String> left) {
-    boolean stops = stops(node, service, left);
+    boolean stops = preventsStart(node, service, left);
     String names = left.get(0)
         + (left.size() > 1 ? ", " + left.get(1) : "")
         + (left.size() > 2 ? " and more" : "");
@@ -163,7 +164,7 @@ public final class ServiceLinkEnv implements LintRule {
             !stops
                 ? "Kafka's configuration contains unknown options such as service.host, which it"
                     + " ignores"
-                : node.image().isOfConfluent()
+                : node.image().isConfluent()
                     ? "the container exits with \"port is deprecated\""
                     : "these options replace the image's default configuration, and Kafka does not"
                         + " start")
@@ -176,13 +177,13 @@ public final class ServiceLinkEnv implements LintRule {
    * rejects KAFKA_PORT, and Apache's entrypoint replaces its default config file as soon as any
    * property is set.
    */
-  private static boolean stops(KafkaNode node, Service service, List<String> left) {
-    if (node.image().isOfConfluent()) {
+  private static boolean preventsStart(KafkaNode node, Service service, List<String> left) {
+    if (node.image().isConfluent()) {
       return service.name().equals(NAME)
           && left.contains("KAFKA_PORT")
           && node.environment().lacks("KAFKA_PORT");
     }
-    return node.image().isOfApache()
+    return node.image().isApache()
         && node.effective().complete()
         && node.effective().all().stream().noneMatch(NodeOption::isWritten);
   }

@@ -69,7 +69,7 @@ public final class WrongArchitecture implements LintRule {
       for (KubernetesNode node : context.schedulableNodes().orElse(List.of())) {
         node.architecture()
             .filter(one -> required
-                .missed(label -> label.equals(NodeRequirements.ARCHITECTURE)
+                .firstUnmet(label -> label.equals(NodeRequirements.ARCHITECTURE)
                     ? Optional.of(one)
                     : Optional.empty())
                 .isEmpty())

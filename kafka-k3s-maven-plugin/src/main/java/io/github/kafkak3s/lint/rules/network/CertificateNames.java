@@ -31,7 +31,7 @@ public final class CertificateNames implements LintRule {
       if (node.index() == 0) {
         certificates.forEach(each -> UnsuitableIssuer.check(each, node, bundle, reporter));
       }
-      if (certificates.isEmpty() || isOff(node)) {
+      if (certificates.isEmpty() || isHostnameCheckDisabled(node)) {
         continue;
       }
       hosts(node)
@@ -42,7 +42,10 @@ public final class CertificateNames implements LintRule {
                   certificates.get(0).keyPlaceOf("spec", "dnsNames"),
                   "%s does not contain %s, the advertised host of %s"
                       .formatted(certificates.get(0).displayName(), host, node.podName()))
-              .impact(isOfPeers(bundle, node, host) ? Impact.CANNOT_REPLICATE : Impact.CANNOT_SERVE)
+              .impact(
+                  isVerifiedByPeers(bundle, node, host)
+                      ? Impact.CANNOT_REPLICATE
+                      : Impact.CANNOT_SERVE)
               .consequence(
                   "the TLS handshake fails: No subject alternative DNS name matching %s found"
                       .formatted(host))
@@ -58,7 +61,7 @@ public final class CertificateNames implements LintRule {
     }
   }
 
-  private static boolean isOff(KafkaNode node) {
+  private static boolean isHostnameCheckDisabled(KafkaNode node) {
     Optional<String> algorithm = node.declared().explicit(HOST_CHECK).flatMap(NodeOption::value);
     return algorithm.filter(String::isBlank).isPresent();
   }
@@ -99,7 +102,7 @@ public final class CertificateNames implements LintRule {
   }
 
   /** Returns whether other brokers connect to the host over TLS and therefore verify it. */
-  private static boolean isOfPeers(ManifestModel bundle, KafkaNode node, String host) {
+  private static boolean isVerifiedByPeers(ManifestModel bundle, KafkaNode node, String host) {
     return UnresolvableAdvertisedHost.hasPeers(bundle, node)
         && node.listeners().stream()
             .filter(listener -> listener.isEncrypted() && node.isBetweenBrokers(listener))

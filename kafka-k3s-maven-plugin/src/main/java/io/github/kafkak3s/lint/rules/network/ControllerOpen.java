@@ -23,7 +23,8 @@ import java.util.List;
 public final class ControllerOpen implements TemplateRule {
   @Override
   public void check(KafkaNode node, Reporter reporter) {
-    if (!reporter.hasAll("NetworkPolicy") || new PolicyView(reporter.bundle()).hasOtherKinds()) {
+    if (!reporter.hasAll("NetworkPolicy")
+        || new PolicyView(reporter.bundle()).hasThirdPartyPolicies()) {
       return;
     }
     List<NetworkPolicy> policies = reporter.bundle().policiesOf(node.workload()).stream()

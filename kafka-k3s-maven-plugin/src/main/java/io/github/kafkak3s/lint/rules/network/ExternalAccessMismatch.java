@@ -58,12 +58,12 @@ public final class ExternalAccessMismatch implements LintRule {
       forwarded.forEach((listener, each) -> report(bundle, listener, each, reporter));
     }
     for (KafkaNode node : bundle.firstNodes()) {
-      for (ExternalAccess route : ExternalAccess.byHttp(bundle, routes, node)) {
-        http(node, route, reporter);
+      for (ExternalAccess route : ExternalAccess.httpRoutesTo(bundle, routes, node)) {
+        reportHttpRoute(node, route, reporter);
       }
       for (ExternalAccess access : forClients(bundle, routes, node)) {
         if (access.object().is("IngressRouteTCP")) {
-          traefik(access, reporter);
+          checkTraefikRoute(access, reporter);
         }
       }
     }
@@ -107,7 +107,7 @@ public final class ExternalAccessMismatch implements LintRule {
             "the listener %s is advertised as localhost: only clients on a computer that forwards %s can connect"
                 .formatted(listener, shown(forwarded.ports)))
         .severity(INFO)
-        .help("for other computers, " + advertise(bundle, listener))
+        .help("for other computers, " + advertiseHelp(bundle, listener))
         .about(listener);
   }
 
@@ -124,8 +124,8 @@ public final class ExternalAccessMismatch implements LintRule {
    * Returns help text for advertising an external address. For generated bundles, the text names
    * the field in kafka.yaml.
    */
-  static String advertise(ManifestModel bundle, String listener) {
-    return bundle.context().isOurs()
+  static String advertiseHelp(ManifestModel bundle, String listener) {
+    return bundle.context().isGenerated()
         ? "set expose.host of the listener %s in kafka.yaml to a name or address that external clients can connect to"
             .formatted(listener)
         : "advertise a name or address that external clients can connect to";
@@ -152,7 +152,7 @@ public final class ExternalAccessMismatch implements LintRule {
         .toList();
   }
 
-  private static void http(KafkaNode node, ExternalAccess route, Reporter reporter) {
+  private static void reportHttpRoute(KafkaNode node, ExternalAccess route, Reporter reporter) {
     reporter
         .at(
             route.place(),
@@ -170,7 +170,7 @@ public final class ExternalAccessMismatch implements LintRule {
    * Checks the TLS settings of a Traefik route. A route with {@code tls} receives only TLS
    * connections, and Traefik can match a host name only on TLS connections.
    */
-  private static void traefik(ExternalAccess access, Reporter reporter) {
+  private static void checkTraefikRoute(ExternalAccess access, Reporter reporter) {
     YamlNode spec = access.object().node().at("spec");
     NodeListener listener = access.listener();
     boolean isPassedOn = spec.textAt("tls", "passthrough").equals("true");
@@ -224,7 +224,7 @@ public final class ExternalAccessMismatch implements LintRule {
         || !bundle.set().hasAll("Service")
         || node.advertisesOwnName(listener)
         || listener.isAdvertisedAsLocalhost()
-        || bundle.dns().resolve(address.host(), node.namespace()).isOfCluster()
+        || bundle.dns().resolve(address.host(), node.namespace()).isClusterInternal()
         || address.host().isEmpty() && node.mayBeBetweenNodes(listener)
         || isOpenedByProxy(bundle, address.port())) {
       return;
@@ -332,7 +332,7 @@ public final class ExternalAccessMismatch implements LintRule {
     ResolvedHost target = bundle.dns().resolve(host, node.namespace());
     return target.kind() == ResolvedHost.Kind.LOOPBACK
         ? UnresolvableAdvertisedHost.hasPeers(bundle, node) && node.mayBeBetweenNodes(listener)
-        : !target.isOfCluster();
+        : !target.isClusterInternal();
   }
 
   private static boolean isPodIp(KafkaNode node, NodeListener listener) {
@@ -365,9 +365,9 @@ public final class ExternalAccessMismatch implements LintRule {
     NodeListener listener = access.listener();
     ListenerAddress address = listener.advertised().orElse(listener.bind());
     // A listener that kafka.yaml does not expose is advertised with the pod's own name and port.
-    boolean isExposed = bundle.context().isOurs()
+    boolean isExposed = bundle.context().isGenerated()
         ? address.port() != listener.bind().port()
-            || !bundle.dns().resolve(address.host(), "").means(node.workload())
+            || !bundle.dns().resolve(address.host(), "").refersTo(node.workload())
         : address.host().isEmpty() && !node.mayBeBetweenNodes(listener);
     String fault = address.host().isEmpty()
         ? "advertised without a host, and so by the name of the pod"
@@ -395,8 +395,8 @@ public final class ExternalAccessMismatch implements LintRule {
         .consequence(consequence)
         .help(
             isExposed
-                ? advertise(bundle, listener.name())
-                : bundle.context().isOurs()
+                ? advertiseHelp(bundle, listener.name())
+                : bundle.context().isGenerated()
                     ? "remove the Service or route: a listener's expose field in kafka.yaml generates a working one"
                     : "add a listener for external clients, advertise it by an address and port that"
                         + " they can connect to, and point the Service to it")

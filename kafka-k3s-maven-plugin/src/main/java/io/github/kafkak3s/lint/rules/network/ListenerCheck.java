@@ -27,18 +27,18 @@ record ListenerCheck(KafkaNode node, Reporter reporter) {
   private static final String PROTOCOL = "security.inter.broker.protocol";
 
   void check() {
-    ports();
-    jvmPorts();
-    roles();
-    map();
+    checkPorts();
+    checkJvmPorts();
+    checkRoles();
+    checkProtocolMap();
     if (node.isBroker()) {
-      advertised();
-      interBroker();
+      checkAdvertisedListeners();
+      checkInterBrokerListener();
     }
-    mechanisms();
+    checkSaslMechanisms();
   }
 
-  private void ports() {
+  private void checkPorts() {
     List<NodeListener> before = new ArrayList<>();
     for (NodeListener listener : node.listeners()) {
       for (NodeListener other : before) {
@@ -67,7 +67,7 @@ record ListenerCheck(KafkaNode node, Reporter reporter) {
     return one.port() == other.port() && one.port() != 0 && !areSeparate;
   }
 
-  private void jvmPorts() {
+  private void checkJvmPorts() {
     List<JvmPort> before = new ArrayList<>();
     for (JvmPort port : JvmPort.of(node)) {
       Optional<NodeListener> listener = node.listenerAt(port.number());
@@ -94,7 +94,7 @@ record ListenerCheck(KafkaNode node, Reporter reporter) {
         .help("set another port for one of them");
   }
 
-  private void roles() {
+  private void checkRoles() {
     for (NodeListener listener : node.listeners()) {
       if (listener.isController() && !node.isController()) {
         report(
@@ -115,7 +115,7 @@ record ListenerCheck(KafkaNode node, Reporter reporter) {
     }
   }
 
-  private void map() {
+  private void checkProtocolMap() {
     Optional<NodeOption> written = node.declared().explicit(MAP);
     Optional<List<String>> pairs = node.declared().list(MAP);
     // Without a protocol map, the check needs the controller listener names. KK4009 reports them if
@@ -170,7 +170,7 @@ record ListenerCheck(KafkaNode node, Reporter reporter) {
     }
   }
 
-  private void advertised() {
+  private void checkAdvertisedListeners() {
     List<String> listeners = names(LISTENERS);
     List<String> unknown = new ArrayList<>(names(ADVERTISED));
     unknown.removeAll(listeners);
@@ -183,7 +183,7 @@ record ListenerCheck(KafkaNode node, Reporter reporter) {
     }
   }
 
-  private void interBroker() {
+  private void checkInterBrokerListener() {
     Optional<NodeOption> written = node.declared().explicit(INTER_BROKER);
     Optional<NodeOption> protocol = node.declared().explicit(PROTOCOL);
     if (written.isPresent() && protocol.isPresent()) {
@@ -241,7 +241,7 @@ record ListenerCheck(KafkaNode node, Reporter reporter) {
    * Checks that the listeners between Kafka nodes accept the SASL mechanism that the nodes use,
    * which is GSSAPI by default.
    */
-  private void mechanisms() {
+  private void checkSaslMechanisms() {
     for (NodeListener listener : node.listeners()) {
       String option = "sasl.mechanism.%s.protocol"
           .formatted(listener.isController() ? "controller" : "inter.broker");

@@ -24,7 +24,7 @@ public final class LiteralAddress implements LintRule {
 
   @Override
   public void check(ManifestModel bundle, Reporter reporter) {
-    if (bundle.context().isOurs()) {
+    if (bundle.context().isGenerated()) {
       // In a generated bundle, only the host of an exposed listener can be an IP address, and that
       // is supported.
       return;
@@ -42,7 +42,7 @@ public final class LiteralAddress implements LintRule {
       }
       for (Voter voter : node.voterList()) {
         if (isUnstable(bundle, voter.host())) {
-          Place place = node.voters().orElseThrow().fact().keyPlace();
+          Place place = node.voters().orElseThrow().option().keyPlace();
           report(reporter, place, "the voter list contains the IP address " + voter.host());
           break;
         }

@@ -30,11 +30,12 @@ public final class NetworkPolicyBlocks implements LintRule {
     }
     PolicyView view = new PolicyView(bundle);
     for (KafkaCluster cluster : bundle.clusters()) {
-      peers(view, cluster, reporter);
+      checkPeerTraffic(view, cluster, reporter);
     }
     for (KafkaNode node : bundle.firstNodes()) {
       Optional<PolicyView.Block> block = view.blockingDns(node.workload());
-      Optional<String> needed = block.isPresent() ? PodDns.needed(bundle, node) : Optional.empty();
+      Optional<String> needed =
+          block.isPresent() ? PodDns.requiredClusterHost(bundle, node) : Optional.empty();
       if (needed.isPresent()) {
         dns(
                 reporter,
@@ -47,24 +48,24 @@ public final class NetworkPolicyBlocks implements LintRule {
             .impact(Impact.CANNOT_RUN);
       }
       if (reporter.hasAll("NetworkPolicy") && node.isBroker()) {
-        clients(view, node, reporter);
+        checkClientTraffic(view, node, reporter);
       }
     }
     for (Workload client : bundle.workloads()) {
       if (bundle.nodesOf(client).isEmpty()) {
-        clients(view, client, reporter);
+        checkClientTraffic(view, client, reporter);
       }
     }
     for (ScrapedPort port : ScrapedPort.all(bundle)) {
-      Optional<PolicyView.Block> block = view.closing(port.workload(), port.number());
+      Optional<PolicyView.Block> block = view.blockingOtherPods(port.workload(), port.number());
       if (block.isPresent()) {
-        scraped(block.get().policy(), port, bundle.context().isOurs(), reporter);
+        scraped(block.get().policy(), port, bundle.context().isGenerated(), reporter);
       }
     }
   }
 
   /** Checks that a client workload in the bundle can reach its brokers and the cluster DNS. */
-  private static void clients(PolicyView view, Workload client, Reporter reporter) {
+  private static void checkClientTraffic(PolicyView view, Workload client, Reporter reporter) {
     String consequence = "the pods cannot connect to Kafka";
     List<BootstrapUse> uses = BootstrapUse.of(view.bundle(), client);
     for (BootstrapUse use : uses) {
@@ -88,7 +89,7 @@ public final class NetworkPolicyBlocks implements LintRule {
                     policy.object().displayName(),
                     port.number(),
                     port.workload().displayName(),
-                    port.by()))
+                    port.scraper()))
         .latent()
         .impact(Impact.OTHER)
         .consequence("Prometheus gets \"connection refused\" and shows the target as down")
@@ -104,7 +105,7 @@ public final class NetworkPolicyBlocks implements LintRule {
    * Reports a broker listener that is blocked for all clients. The inter-broker listener may be
    * blocked as long as another listener is open.
    */
-  private static void clients(PolicyView view, KafkaNode node, Reporter reporter) {
+  private static void checkClientTraffic(PolicyView view, KafkaNode node, Reporter reporter) {
     int open = 0;
     NodeListener closed = null;
     for (NodeListener listener : node.listeners()) {
@@ -112,16 +113,18 @@ public final class NetworkPolicyBlocks implements LintRule {
         return;
       }
       if (!listener.isController() && !HostForm.isLoopback(listener.bind().host())) {
-        if (view.closing(node.workload(), listener.bind().port()).isEmpty()) {
+        if (view.blockingOtherPods(node.workload(), listener.bind().port()).isEmpty()) {
           open++;
         } else if (closed == null || node.isBetweenBrokers(closed)) {
           closed = listener;
         }
       }
     }
-    if (closed != null && (open == 0 || isOffered(view.bundle(), node, closed))) {
-      NetworkPolicy policy =
-          view.closing(node.workload(), closed.bind().port()).orElseThrow().policy();
+    if (closed != null && (open == 0 || isExposedToClients(view.bundle(), node, closed))) {
+      NetworkPolicy policy = view.blockingOtherPods(
+              node.workload(), closed.bind().port())
+          .orElseThrow()
+          .policy();
       reporter
           .at(
               policy.object().keyPlaceOf("spec", "ingress"),
@@ -146,14 +149,15 @@ public final class NetworkPolicyBlocks implements LintRule {
   }
 
   /** Returns whether a Service exposes the listener and it is not the inter-broker listener. */
-  private static boolean isOffered(ManifestModel bundle, KafkaNode node, NodeListener listener) {
+  private static boolean isExposedToClients(
+      ManifestModel bundle, KafkaNode node, NodeListener listener) {
     return !node.isBetweenBrokers(listener)
         && bundle.servicesOf(node.workload()).stream()
             .flatMap(service -> service.ports().stream())
             .anyMatch(port -> node.listenerAt(port).equals(Optional.of(listener)));
   }
 
-  private static void peers(PolicyView view, KafkaCluster cluster, Reporter reporter) {
+  private static void checkPeerTraffic(PolicyView view, KafkaCluster cluster, Reporter reporter) {
     Map<Workload, Integer> nodes = pods(cluster.nodes());
     Map<Workload, Integer> brokers = pods(cluster.brokers());
     Set<String> seen = new HashSet<>();

@@ -53,16 +53,16 @@ public final class NodeCertificates {
         .filter(object -> object.group().equals("cert-manager.io"))
         .filter(object -> K8sObject.maybeSameNamespace(object.namespace(), node.namespace()))
         .filter(object -> secrets.contains(secret(object)))
-        .filter(NodeCertificates::isOfServer)
+        .filter(NodeCertificates::isServerCertificate)
         .sorted(Comparator.comparing((K8sObject object) -> !secret(object).contains(node.podName()))
-            .thenComparing(object -> !isOfKeys(node, secret(object))))
+            .thenComparing(object -> !isKeyStoreSecret(node, secret(object))))
         .toList();
   }
 
   /** Returns the server certificates that a node's {@code ssl.keystore.*} properties refer to. */
-  public static List<K8sObject> ofKeys(ManifestModel bundle, KafkaNode node) {
+  public static List<K8sObject> usedAsKeyStore(ManifestModel bundle, KafkaNode node) {
     return of(bundle, node).stream()
-        .filter(certificate -> isOfKeys(node, secret(certificate)))
+        .filter(certificate -> isKeyStoreSecret(node, secret(certificate)))
         .toList();
   }
 
@@ -70,7 +70,7 @@ public final class NodeCertificates {
    * Returns whether a listener can use a certificate, which excludes CA and client-only
    * certificates.
    */
-  private static boolean isOfServer(K8sObject certificate) {
+  private static boolean isServerCertificate(K8sObject certificate) {
     Set<String> usages = new HashSet<>();
     for (YamlNode item : certificate.node().itemsAt("spec", "usages")) {
       usages.add(item instanceof YamlScalar text ? text.text().toLowerCase(Locale.ROOT) : "");
@@ -84,7 +84,7 @@ public final class NodeCertificates {
   }
 
   /** Returns whether an {@code ssl.keystore.*} property refers to a file from the given Secret. */
-  private static boolean isOfKeys(KafkaNode node, String secret) {
+  private static boolean isKeyStoreSecret(KafkaNode node, String secret) {
     return node.container().mounts().stream()
         .filter(mount -> SecretVolumes.names(node.workload(), mount.volume()).contains(secret))
         .anyMatch(mount -> node.effective().all().stream()

@@ -27,7 +27,7 @@ public final class NodePortRange implements LintRule {
 
   @Override
   public void check(ManifestModel bundle, Reporter reporter) {
-    Map<String, Taken> taken = new HashMap<>();
+    Map<String, NodePortUse> taken = new HashMap<>();
     Set<Integer> opened = new HashSet<>();
     boolean isRejected = false;
     for (Service service : bundle.services()) {
@@ -35,7 +35,7 @@ public final class NodePortRange implements LintRule {
         int number = Ports.number(port.node().textAt("nodePort"));
         if (number > 0) {
           opened.add(number);
-          Taken own = new Taken(service, port.node().placeOf("nodePort"));
+          NodePortUse own = new NodePortUse(service, port.node().placeOf("nodePort"));
           isRejected |= isRejected(own, port, number, taken, reporter);
         }
       }
@@ -44,7 +44,7 @@ public final class NodePortRange implements LintRule {
       return;
     }
     for (KafkaCluster cluster : bundle.clusters()) {
-      Set<String> names = opened(bundle, cluster, opened);
+      Set<String> names = exposedListeners(bundle, cluster, opened);
       for (KafkaNode broker : cluster.brokers()) {
         List<ExternalAccess> accesses = ExternalAccess.to(bundle, List.of(), broker);
         for (NodeListener listener : broker.listeners()) {
@@ -57,7 +57,7 @@ public final class NodePortRange implements LintRule {
           if (other.isPresent() && !listener.isAdvertisedAsLocalhost()) {
             report(broker, other.get(), reporter);
           } else if (names.contains(listener.name()) && !opened.contains(port)) {
-            missing(broker, listener, port, reporter);
+            reportMissingService(broker, listener, port, reporter);
           }
         }
       }
@@ -110,11 +110,15 @@ public final class NodePortRange implements LintRule {
   }
 
   /** The Service that uses a node port, and the source location of that port. */
-  private record Taken(Service service, Place place) {}
+  private record NodePortUse(Service service, Place place) {}
 
   private static boolean isRejected(
-      Taken own, Service.Port port, int number, Map<String, Taken> taken, Reporter reporter) {
-    Taken first = taken.putIfAbsent(number + port.node().textAt("protocol"), own);
+      NodePortUse own,
+      Service.Port port,
+      int number,
+      Map<String, NodePortUse> taken,
+      Reporter reporter) {
+    NodePortUse first = taken.putIfAbsent(number + port.node().textAt("protocol"), own);
     if (!isInRange(number)) {
       reporter
           .at(
@@ -142,7 +146,7 @@ public final class NodePortRange implements LintRule {
   /**
    * Reports a broker that advertises a node port which no Service opens, unlike the other brokers.
    */
-  private static void missing(
+  private static void reportMissingService(
       KafkaNode broker, NodeListener listener, int port, Reporter reporter) {
     reporter
         .at(
@@ -157,7 +161,7 @@ public final class NodePortRange implements LintRule {
   }
 
   /** Returns the names of the listeners that a node port exposes for at least one broker. */
-  private static Set<String> opened(
+  private static Set<String> exposedListeners(
       ManifestModel bundle, KafkaCluster cluster, Set<Integer> opened) {
     Set<String> names = new HashSet<>();
     for (Workload workload : cluster.workloads()) {

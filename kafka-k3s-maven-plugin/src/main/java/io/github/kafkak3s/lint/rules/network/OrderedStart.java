@@ -46,7 +46,7 @@ public final class OrderedStart implements TemplateRule {
           .help("set podManagementPolicy: Parallel; in a running cluster, delete the StatefulSet "
               + "with --cascade=orphan first, since the field cannot be changed")
           .related(probe.get().place(), "this probe passes only with a quorum")
-          .related(node.voters().get().fact().givenAt(), "the voters");
+          .related(node.voters().get().option().givenAt(), "the voters");
     }
   }
 }

@@ -13,7 +13,7 @@ import io.github.kafkak3s.manifests.objects.Service;
 public final class PeersNotPublished implements TemplateRule {
   @Override
   public void check(KafkaNode node, Reporter reporter) {
-    Readiness.neverPublishes(node, reporter.bundle().dns())
+    Readiness.deadlockedService(node, reporter.bundle().dns())
         .ifPresent(service -> report(reporter, service, node));
   }
 
@@ -28,7 +28,7 @@ public final class PeersNotPublished implements TemplateRule {
                     isAlone ? "pod" : "pods",
                     node.workload().displayName(),
                     isAlone ? "needs" : "need"))
-        .related(node.voters().orElseThrow().fact().givenAt(), "the voters")
+        .related(node.voters().orElseThrow().option().givenAt(), "the voters")
         .consequence(
             isAlone
                 ? "the broker connects to its controller by the address in the voter list, which "

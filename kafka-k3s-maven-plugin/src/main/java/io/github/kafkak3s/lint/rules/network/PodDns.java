@@ -38,7 +38,7 @@ final class PodDns {
    * Returns a voter or peer host name that the node needs and that only the cluster DNS can
    * resolve.
    */
-  static Optional<String> needed(ManifestModel bundle, KafkaNode node) {
+  static Optional<String> requiredClusterHost(ManifestModel bundle, KafkaNode node) {
     List<String> hosts = new ArrayList<>();
     for (Voter voter : node.voterList()) {
       hosts.add(voter.host());
@@ -51,7 +51,7 @@ final class PodDns {
       }
     }
     return hosts.stream()
-        .filter(host -> bundle.dns().resolve(host, node.pod()).isOfCluster())
+        .filter(host -> bundle.dns().resolve(host, node.pod()).isClusterInternal())
         .findFirst();
   }
 }

@@ -52,7 +52,7 @@ public final class PrivateKeyForm implements LintRule {
     for (NodeOption fact : node.declared().all()) {
       if (isPem(node, fact.name())
           && NamedFiles.of(node.declared(), fact).stream()
-              .anyMatch(file -> isOf(certificate, node, file))) {
+              .anyMatch(file -> mayComeFromCertificate(certificate, node, file))) {
         return Optional.of(fact);
       }
     }
@@ -76,7 +76,8 @@ public final class PrivateKeyForm implements LintRule {
    * Returns whether a file comes from the certificate's Secret, or is on an emptyDir to which an
    * init container may have copied it.
    */
-  private static boolean isOf(K8sObject certificate, KafkaNode node, String path) {
+  private static boolean mayComeFromCertificate(
+      K8sObject certificate, KafkaNode node, String path) {
     Optional<YamlMap> volume = node.volumeAt(path);
     return volume.isPresent()
         && (volume.get().at("emptyDir") != null

@@ -22,7 +22,7 @@ import java.util.Map;
  * @param workload the scraped workload
  * @param number the port number
  */
-record ScrapedPort(String by, Place place, Workload workload, int number) {
+record ScrapedPort(String scraper, Place place, Workload workload, int number) {
   private static final String PREFIX = "prometheus.io/";
 
   static List<ScrapedPort> all(ManifestModel bundle) {

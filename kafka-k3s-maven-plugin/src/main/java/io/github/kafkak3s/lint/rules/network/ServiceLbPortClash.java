@@ -113,7 +113,7 @@ public final class ServiceLbPortClash implements LintRule {
    * bundle.
    */
   private static boolean isCertain(ManifestModel bundle) {
-    return bundle.context().isOurs() || bundle.context().loadBalancer().isPresent();
+    return bundle.context().isGenerated() || bundle.context().loadBalancer().isPresent();
   }
 
   private static boolean isServed(Service service) {

@@ -15,14 +15,14 @@ import java.util.Locale;
 public final class ServiceLinks implements TemplateRule {
   @Override
   public void check(KafkaNode node, Reporter reporter) {
-    boolean readsVariables = node.image().takesEveryVariable();
+    boolean readsVariables = node.image().mapsAllKafkaVariables();
     if (!readsVariables
         || !node.isStartedByImage()
         || node.workload().podSpec().textAt("enableServiceLinks").equals("false")) {
       return;
     }
     for (Service service : reporter.bundle().services()) {
-      if (isPrefix(service.name())
+      if (hasKafkaPrefix(service.name())
           && K8sObject.maybeSameNamespace(service.object().namespace(), node.namespace())) {
         reporter
             .at(
@@ -31,7 +31,7 @@ public final class ServiceLinks implements TemplateRule {
                     .formatted(node.workload().object().displayName(), service.name()))
             .related(service.object().place(), "the Service")
             .severity(
-                node.image().isOfConfluent() && service.name().equals("kafka")
+                node.image().isConfluent() && service.name().equals("kafka")
                     ? Severity.WARNING
                     : Severity.INFO)
             .consequence("if the Service is created again with a cluster IP, Kubernetes injects "
@@ -47,7 +47,7 @@ public final class ServiceLinks implements TemplateRule {
    * Returns whether a Service's variables would start with {@code KAFKA_}, which the Apache and
    * Confluent images convert to properties.
    */
-  private static boolean isPrefix(String service) {
+  private static boolean hasKafkaPrefix(String service) {
     return service.equals("kafka") || service.startsWith("kafka-");
   }
 }

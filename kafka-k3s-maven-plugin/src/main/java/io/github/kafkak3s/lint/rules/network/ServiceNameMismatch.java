@@ -25,7 +25,7 @@ import java.util.Set;
  */
 public final class ServiceNameMismatch implements LintRule {
   private static final String FIELD = "serviceName";
-  private static final String SET =
+  private static final String SET_SERVICE_NAME_HELP =
       "set serviceName to the headless Service that selects these pods; in a running cluster, delete"
           + " the StatefulSet with --cascade=orphan first";
 
@@ -35,7 +35,7 @@ public final class ServiceNameMismatch implements LintRule {
       if (workload.object().is("StatefulSet") && bundle.set().hasAll("Service")) {
         List<ResolvedHost> hosts = hosts(bundle, bundle.nodesOf(workload));
         for (ResolvedHost host : hosts) {
-          if (isOfPod(host, workload) && check(bundle, workload, host, reporter)) {
+          if (isPodName(host, workload) && check(bundle, workload, host, reporter)) {
             break;
           }
         }
@@ -47,7 +47,7 @@ public final class ServiceNameMismatch implements LintRule {
               .severity(WARNING)
               .consequence("the pods have no DNS names by which brokers and controllers could find"
                   + " each other")
-              .help(SET);
+              .help(SET_SERVICE_NAME_HELP);
         }
       }
     }
@@ -96,7 +96,7 @@ public final class ServiceNameMismatch implements LintRule {
                 : isRight && host.service().isEmpty()
                     ? "replace it: pods have names only below serviceName, as in %s.%s"
                         .formatted(host.host().split("\\.")[0], name)
-                    : SET);
+                    : SET_SERVICE_NAME_HELP);
     if (resolves) {
       report.severity(WARNING);
     }
@@ -114,7 +114,7 @@ public final class ServiceNameMismatch implements LintRule {
     KafkaCluster cluster = bundle.clusterOf(bundle.nodesOf(workload).get(0)).orElseThrow();
     boolean isOfQuorum = cluster.voterList().stream()
         .map(voter -> bundle.resolve(voter.host(), cluster))
-        .anyMatch(host -> !host.resolves() && isOfPod(host, workload));
+        .anyMatch(host -> !host.resolves() && isPodName(host, workload));
     boolean isUnknown = cluster.voters().isEmpty() && !cluster.isSingle();
     return isOfQuorum || isUnknown
         ? Impact.CANNOT_RUN
@@ -147,9 +147,10 @@ public final class ServiceNameMismatch implements LintRule {
   }
 
   /** Returns whether a host has the form {@code pod.service} for a pod of the workload. */
-  private static boolean isOfPod(ResolvedHost host, Workload workload) {
+  private static boolean isPodName(ResolvedHost host, Workload workload) {
     return switch (host.kind()) {
-      case POD, NO_SERVICE, BELOW_OTHER_SERVICE -> host.pod().isPresent() && host.means(workload);
+      case POD, NO_SERVICE, BELOW_OTHER_SERVICE ->
+        host.pod().isPresent() && host.refersTo(workload);
       default -> false;
     };
   }

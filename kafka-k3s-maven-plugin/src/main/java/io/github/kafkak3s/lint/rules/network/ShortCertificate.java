@@ -31,9 +31,9 @@ public final class ShortCertificate implements LintRule {
     for (KafkaNode node : bundle.firstNodes()) {
       boolean isRead =
           node.listeners().stream().anyMatch(each -> each.isEncrypted() && node.loadsStores(each));
-      if (isRead && !node.workload().isWatched()) {
+      if (isRead && !node.workload().restartsOnConfigChange()) {
         for (K8sObject certificate : NodeCertificates.of(bundle, node)) {
-          OptionalLong left = left(certificate.node().at("spec"));
+          OptionalLong left = secondsValidAfterRenewal(certificate.node().at("spec"));
           if (left.isPresent() && left.getAsLong() < MIN_OVERLAP) {
             report(certificate, node, left.getAsLong(), reporter);
           }
@@ -43,7 +43,7 @@ public final class ShortCertificate implements LintRule {
   }
 
   /** Returns how many seconds the old certificate is still valid after a renewal. */
-  private static OptionalLong left(YamlNode spec) {
+  private static OptionalLong secondsValidAfterRenewal(YamlNode spec) {
     String before = spec.textAt("renewBefore");
     if (!before.isEmpty()) {
       return Durations.seconds(before);

@@ -40,7 +40,7 @@ public final class UnresolvableAdvertisedHost implements LintRule {
    * Matches a placeholder host in brackets (which Kafka strips) or in capitals, such as
    * {@code [node-ip]} or {@code NODE-IP}.
    */
-  private static final String TO_FILL_IN = "\\[[A-Za-z-]+]|[A-Z-]+-(?:IP|ADDRESS|HOSTNAME)";
+  private static final String PLACEHOLDER_HOST = "\\[[A-Za-z-]+]|[A-Z-]+-(?:IP|ADDRESS|HOSTNAME)";
 
   private static final String IN_POD = "to which only clients in the pod can connect";
   private static final String PORT_FORWARD =
@@ -49,7 +49,7 @@ public final class UnresolvableAdvertisedHost implements LintRule {
   @Override
   public void check(ManifestModel bundle, Reporter reporter) {
     for (KafkaNode node : bundle.firstNodes()) {
-      Optional<String> needed = PodDns.needed(bundle, node);
+      Optional<String> needed = PodDns.requiredClusterHost(bundle, node);
       PodDns.bypassingField(node)
           .filter(field -> needed.isPresent())
           .ifPresent(field -> reporter
@@ -71,9 +71,9 @@ public final class UnresolvableAdvertisedHost implements LintRule {
     for (KafkaNode node : bundle.nodes()) {
       for (NodeListener listener : node.listeners()) {
         bind(bundle, node, listener, reporter);
-        undeclared(bundle, node, listener, reporter);
+        checkImplicitAdvertisedHost(bundle, node, listener, reporter);
         String host = advertisedHost(node, listener);
-        String fault = fault(bundle, node, listener, host);
+        String fault = describeProblem(bundle, node, listener, host);
         if (!fault.isEmpty()) {
           reporter
               .at(
@@ -105,7 +105,7 @@ public final class UnresolvableAdvertisedHost implements LintRule {
       reportBind(node, listener, " only", reporter)
           .consequence("other pods and the kubelet's probes cannot connect to it")
           .impact(listener.isController() ? Impact.CANNOT_RUN : impact(bundle, node, listener));
-    } else if (isOfService(bundle, node, listener.bind().host())) {
+    } else if (isServiceAddress(bundle, node, listener.bind().host())) {
       reportBind(node, listener, ", but that is the address of the Service", reporter)
           .consequence("Kafka exits: a pod cannot listen on it (Cannot assign requested address)")
           .impact(Impact.CANNOT_RUN);
@@ -159,7 +159,7 @@ public final class UnresolvableAdvertisedHost implements LintRule {
    * Checks a listener that has no advertised host. Without {@code advertised.listeners}, Kafka
    * advertises the values of {@code listeners}.
    */
-  private static void undeclared(
+  private static void checkImplicitAdvertisedHost(
       ManifestModel bundle, KafkaNode node, NodeListener listener, Reporter reporter) {
     boolean isUnset = node.declared().lacks("advertised.listeners")
         && node.declared().withImageDefaults("advertised.listeners").isEmpty();
@@ -167,7 +167,7 @@ public final class UnresolvableAdvertisedHost implements LintRule {
     boolean isNameless =
         (isUnset || node.declared().explicit("advertised.listeners").isPresent())
             && node.advertisesOwnName(listener)
-            && hasNoName(node.workload());
+            && lacksDnsName(node.workload());
     if (listener.isController() || !node.isBroker() || !isAny && !isNameless) {
       return;
     }
@@ -192,7 +192,7 @@ public final class UnresolvableAdvertisedHost implements LintRule {
    * Returns whether a pod's host name has no DNS record, so that only the pod itself can resolve
    * it.
    */
-  private static boolean hasNoName(Workload workload) {
+  private static boolean lacksDnsName(Workload workload) {
     YamlMap pod = workload.podSpec();
     return !workload.object().is("StatefulSet")
         && pod.textAt("subdomain").isEmpty()
@@ -201,7 +201,7 @@ public final class UnresolvableAdvertisedHost implements LintRule {
   }
 
   /** Returns the name and port of a Service that routes to a listener. */
-  private static Optional<String> served(
+  private static Optional<String> serviceAddress(
       ManifestModel bundle, KafkaNode node, NodeListener listener) {
     for (Service service : bundle.services()) {
       for (Service.Port port : service.ports()) {
@@ -229,11 +229,13 @@ public final class UnresolvableAdvertisedHost implements LintRule {
   private static String help(ManifestModel bundle, KafkaNode node, NodeListener listener) {
     boolean hasNames = !node.workload().subdomain().isEmpty();
     if (!node.mayBeBetweenNodes(listener) && isExposed(bundle, node, listener)) {
-      return ExternalAccessMismatch.advertise(bundle, listener.name());
+      return ExternalAccessMismatch.advertiseHelp(bundle, listener.name());
     }
     return bundle.nodes().size() == 1 || !hasNames
         ? "advertise the name and port of a Service that selects the pod"
-            + served(bundle, node, listener).map(address -> ": " + address).orElse("")
+            + serviceAddress(bundle, node, listener)
+                .map(address -> ": " + address)
+                .orElse("")
         : "advertise the pod's full DNS name and the listener's port: "
             + bundle.dns().fullName(node.pod()) + ":" + listener.bind().port();
   }
@@ -242,7 +244,7 @@ public final class UnresolvableAdvertisedHost implements LintRule {
    * Returns whether a listener's bind host resolves to the cluster IP of a Service instead of the
    * pod's IP.
    */
-  private static boolean isOfService(ManifestModel bundle, KafkaNode node, String host) {
+  private static boolean isServiceAddress(ManifestModel bundle, KafkaNode node, String host) {
     ResolvedHost target = bundle.dns().resolve(host, node.pod());
     return target.kind() == ResolvedHost.Kind.SERVICE && !target.service().get().isHeadless();
   }
@@ -270,7 +272,7 @@ public final class UnresolvableAdvertisedHost implements LintRule {
     return isAsked || host.equals(ANY) ? host : "";
   }
 
-  private static String fault(
+  private static String describeProblem(
       ManifestModel bundle, KafkaNode node, NodeListener listener, String host) {
     if (host.isEmpty()) {
       return "";
@@ -278,7 +280,7 @@ public final class UnresolvableAdvertisedHost implements LintRule {
     ResolvedHost target = bundle.dns().resolve(host, node.namespace());
     if (isPlaceholder(host)
         || target.kind() == ResolvedHost.Kind.UNKNOWN_LABEL
-            && node.advertisedAsWritten(listener).matches(TO_FILL_IN)) {
+            && node.advertisedAsWritten(listener).matches(PLACEHOLDER_HOST)) {
       return "which is a placeholder, not a host name";
     }
     int port = listener.advertised().orElseThrow().port();
@@ -306,10 +308,10 @@ public final class UnresolvableAdvertisedHost implements LintRule {
       case OTHER_NAMESPACE ->
         target.pod().isPresent()
             ? "but the pod is in namespace " + target.pod().get().namespace()
-            : target.means(node.workload())
+            : target.refersTo(node.workload())
                 ? "but the Service " + target.service().get().name() + ELSEWHERE + node.namespace()
                 : "";
-      case UNKNOWN_LABEL, OUTSIDE -> unknown(bundle, node, listener, host);
+      case UNKNOWN_LABEL, OUTSIDE -> describeUnknownHost(bundle, node, listener, host);
       default -> "";
     };
   }
@@ -323,11 +325,11 @@ public final class UnresolvableAdvertisedHost implements LintRule {
   }
 
   private static String loopback(ManifestModel bundle, KafkaNode node, NodeListener listener) {
-    boolean isServed = served(bundle, node, listener).isPresent();
+    boolean isServed = serviceAddress(bundle, node, listener).isPresent();
     // A listener that other brokers do not use may have a separate forwarded localhost port for
     // each pod.
     boolean isShared = hasPeers(bundle, node)
-        && !isReached(bundle, node, listener)
+        && !hasExternalAccess(bundle, node, listener)
         && bundle.clusterOf(node).orElseThrow().brokers().stream()
             .filter(other -> !other.equals(node))
             .flatMap(other -> other.listeners().stream())
@@ -346,10 +348,10 @@ public final class UnresolvableAdvertisedHost implements LintRule {
    * string. If the listener has no external access, the name cannot be a host on the local network;
    * it is often a leftover Docker container name.
    */
-  private static String unknown(
+  private static String describeUnknownHost(
       ManifestModel bundle, KafkaNode node, NodeListener listener, String host) {
     String service = node.workload().subdomain();
-    if (!bundle.set().hasAll("Service") || isReached(bundle, node, listener)) {
+    if (!bundle.set().hasAll("Service") || hasExternalAccess(bundle, node, listener)) {
       return "";
     }
     if (host.indexOf('.') >= 0) {
@@ -372,7 +374,8 @@ public final class UnresolvableAdvertisedHost implements LintRule {
   }
 
   /** Returns whether a listener is reachable from outside the Kubernetes cluster in any way. */
-  private static boolean isReached(ManifestModel bundle, KafkaNode node, NodeListener listener) {
+  private static boolean hasExternalAccess(
+      ManifestModel bundle, KafkaNode node, NodeListener listener) {
     return ExternalAccess.to(bundle, Route.all(bundle), node).stream()
         .anyMatch(access -> access.listener().equals(listener));
   }

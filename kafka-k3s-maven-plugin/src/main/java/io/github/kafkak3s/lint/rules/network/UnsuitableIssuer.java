@@ -39,7 +39,7 @@ enum UnsuitableIssuer {
       return;
     }
     for (UnsuitableIssuer each : values()) {
-      if (issuer.get().node().at("spec", each.type) != null && each.isAsked(certificate)) {
+      if (issuer.get().node().at("spec", each.type) != null && each.appliesTo(certificate)) {
         reporter
             .at(
                 certificate.keyPlaceOf("spec", "issuerRef"),
@@ -76,7 +76,7 @@ enum UnsuitableIssuer {
    * Returns whether this issuer type is a problem for the certificate. ACME is a problem only for
    * cluster-internal names, since it can sign the public names of external listeners.
    */
-  private boolean isAsked(K8sObject certificate) {
+  private boolean appliesTo(K8sObject certificate) {
     return this != ACME
         || certificate.node().itemsAt("spec", "dnsNames").stream()
             .anyMatch(name -> name instanceof YamlScalar scalar

@@ -22,7 +22,7 @@ import java.util.Map;
  * @param fact the property as it is set
  * @param status the status of the property in that release
  */
-record CheckedOption(KafkaNode node, NodeOption fact, OptionStatus status) {
+record CheckedOption(KafkaNode node, NodeOption setting, OptionStatus status) {
   /** Returns the properties that are not valid broker properties in their node's Kafka release. */
   static List<CheckedOption> unknown(ManifestModel bundle) {
     List<CheckedOption> judged = new ArrayList<>();
@@ -35,7 +35,7 @@ record CheckedOption(KafkaNode node, NodeOption fact, OptionStatus status) {
       for (NodeOption fact : node.declared().all()) {
         // Skip empty variables, which only clear a value that a Service or the image would set.
         // Also skip the variables of unknown images, which may map them in any way.
-        boolean isNone = fact.isOfVariable()
+        boolean isNone = fact.isFromVariable()
             && (!node.image().isKnown() || fact.value().filter(String::isBlank).isPresent());
         if (fact.isWritten() && !isNone) {
           OptionStatus status = catalogue.status(OptionKind.BROKER, fact.name(), file);
@@ -69,7 +69,7 @@ record CheckedOption(KafkaNode node, NodeOption fact, OptionStatus status) {
   /** Reports the property, using the message and help text of its status. */
   Reporter.FindingBuilder report(Reporter reporter) {
     Reporter.FindingBuilder report =
-        reporter.at(fact.keyPlace(), status.message()).about(fact.name()).help(status.help());
+        reporter.at(setting.keyPlace(), status.message()).about(setting.name()).help(status.help());
     status.fix().ifPresent(report::fix);
     return report;
   }

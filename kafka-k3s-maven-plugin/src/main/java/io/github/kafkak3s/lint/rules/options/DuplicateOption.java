@@ -31,7 +31,7 @@ public final class DuplicateOption implements NodeRule {
    * unit takes precedence.
    */
   private record Unit(String counts, String larger, double times) {
-    boolean isOther(Options options) {
+    boolean valuesDiffer(Options options) {
       Optional<Long> time = options.number(counts);
       Optional<Long> other = options.number(larger);
       return time.isPresent()
@@ -45,17 +45,17 @@ public final class DuplicateOption implements NodeRule {
     if (node.readFile().isPresent()) {
       check(node.readFile().get(), reporter);
     }
-    for (ConfigFile file : node.meantFiles()) {
+    for (ConfigFile file : node.intendedConfigFiles()) {
       check(file, reporter);
     }
     if (node.image() == KafkaImage.BITNAMI) {
-      twoVariables(node, reporter);
+      checkBitnamiAliases(node, reporter);
     }
-    twoNames("node.id", "broker.id", node, reporter);
-    twoNames("log.dirs", "log.dir", node, reporter);
+    checkAlias("node.id", "broker.id", node, reporter);
+    checkAlias("log.dirs", "log.dir", node, reporter);
     for (Unit unit : UNITS) {
-      if (unit.isOther(node.declared())) {
-        twoNames(unit.counts(), unit.larger(), node, reporter);
+      if (unit.valuesDiffer(node.declared())) {
+        checkAlias(unit.counts(), unit.larger(), node, reporter);
       }
     }
   }
@@ -82,12 +82,12 @@ public final class DuplicateOption implements NodeRule {
    * Reports two Bitnami variables that set the same property to different values. The image accepts
    * a short name for some properties, and the short name wins.
    */
-  private static void twoVariables(KafkaNode node, Reporter reporter) {
+  private static void checkBitnamiAliases(KafkaNode node, Reporter reporter) {
     for (Variable variable : node.environment().all()) {
       node.image()
           .option(variable.name())
           .flatMap(node.declared()::explicit)
-          .filter(option -> option.isOfVariable() && !option.text().equals(variable.text()))
+          .filter(option -> option.isFromVariable() && !option.text().equals(variable.text()))
           .flatMap(NodeOption::variable)
           .filter(winner -> !winner.name().equals(variable.name()))
           .ifPresent(winner -> reporter
@@ -101,7 +101,7 @@ public final class DuplicateOption implements NodeRule {
     }
   }
 
-  private static void twoNames(String counts, String alias, KafkaNode node, Reporter reporter) {
+  private static void checkAlias(String counts, String alias, KafkaNode node, Reporter reporter) {
     Optional<NodeOption> one = node.declared().explicit(counts);
     Optional<NodeOption> other = node.declared().explicit(alias);
     if (one.isEmpty() || other.isEmpty() || node.isZooKeeper()) {

@@ -41,18 +41,18 @@ record FormatFile(Options options, Reporter reporter) {
       NodeOption setting = options.firstExplicit(rejection.options()).orElseThrow();
       report(setting.keyPlace(), String.join(" and ", rejection.options()), rejection.help());
     }
-    absent("process.roles", "process.roles=broker,controller");
+    reportIfMissing("process.roles", "process.roles=broker,controller");
     if (options.explicit("broker.id").isEmpty()) {
-      absent("node.id", "the id that Kafka starts with");
+      reportIfMissing("node.id", "the id that Kafka starts with");
     }
     List<String> roles = options.list("process.roles").orElse(List.of());
-    wildcard(roles.contains("broker"), node.rejectsWildcardController());
+    checkWildcardAddress(roles.contains("broker"), node.rejectsWildcardController());
     if (roles.contains("controller")) {
       controller();
     }
   }
 
-  private void absent(String option, String value) {
+  private void reportIfMissing(String option, String value) {
     if (options.lacks(option)) {
       report(options.placeOfAbsent(), option + " is not set", "add " + value);
     }
@@ -62,7 +62,7 @@ record FormatFile(Options options, Reporter reporter) {
    * Reports a listener that is advertised as 0.0.0.0. Without {@code advertised.listeners}, Kafka
    * advertises the values of {@code listeners}.
    */
-  private void wildcard(boolean isBroker, boolean isControllerToo) {
+  private void checkWildcardAddress(boolean isBroker, boolean isControllerToo) {
     Optional<NodeOption> advertised = options.explicit("advertised.listeners");
     List<String> named =
         addresses(advertised).stream().map(ListenerAddress::name).toList();
@@ -89,7 +89,7 @@ record FormatFile(Options options, Reporter reporter) {
   }
 
   private void controller() {
-    absent(NAMES, NAMES + "=CONTROLLER");
+    reportIfMissing(NAMES, NAMES + "=CONTROLLER");
     Optional<NodeOption> listeners = options.explicit("listeners");
     List<String> bound =
         addresses(listeners).stream().map(ListenerAddress::name).toList();

@@ -71,7 +71,7 @@ public final class InvalidOptionValue implements LintRule {
   }
 
   private static Optional<String> problem(NodeOption setting, KafkaNode node) {
-    boolean isImages = setting.isOfVariable() && !node.image().isKnown();
+    boolean isImages = setting.isFromVariable() && !node.image().isKnown();
     if (!setting.isWritten() || isImages) {
       return Optional.empty();
     }

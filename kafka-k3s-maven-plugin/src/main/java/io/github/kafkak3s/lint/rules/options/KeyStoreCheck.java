@@ -22,16 +22,16 @@ record KeyStoreCheck(KafkaNode node, Reporter reporter) {
 
   void check() {
     // Entrypoints derive options from variables such as KAFKA_SSL_KEYSTORE_CREDENTIALS.
-    boolean isKnown = node.image().takesEveryVariable()
+    boolean isKnown = node.image().mapsAllKafkaVariables()
         && node.environment().lacks("KAFKA_SSL_KEYSTORE_CREDENTIALS");
     for (NodeListener listener : node.listeners()) {
-      if (isKnown && listener.isEncrypted() && isWrong(listener)) {
+      if (isKnown && listener.isEncrypted() && reportIfInvalid(listener)) {
         return;
       }
     }
   }
 
-  private boolean isWrong(NodeListener listener) {
+  private boolean reportIfInvalid(NodeListener listener) {
     Optional<NodeOption> location = written(listener, LOCATION);
     Optional<String> type = written(listener, TYPE)
         .map(NodeOption::value)
@@ -41,7 +41,7 @@ record KeyStoreCheck(KafkaNode node, Reporter reporter) {
     }
     String path = location.get().value().orElse("").trim().toLowerCase(Locale.ROOT);
     if (type.get().trim().equalsIgnoreCase("PEM")) {
-      return isWithoutKey(listener, location.get(), path);
+      return reportIfKeyMissing(listener, location.get(), path);
     }
     boolean isPem = PEM.matcher(path).matches();
     boolean hasNoPassword =
@@ -67,7 +67,7 @@ record KeyStoreCheck(KafkaNode node, Reporter reporter) {
    * Reports a PEM key store that points to cert-manager's tls.crt, which contains certificates but
    * no private key. Returns whether a finding was reported.
    */
-  private boolean isWithoutKey(NodeListener listener, NodeOption location, String path) {
+  private boolean reportIfKeyMissing(NodeListener listener, NodeOption location, String path) {
     String secret =
         node.volumeAt(path).map(volume -> volume.textAt("secret", "secretName")).orElse("");
     boolean isOfCertificate = !secret.isEmpty()

@@ -28,7 +28,7 @@ public final class LiteralPlaceholder implements NodeRule {
   /**
    * Properties that need a different value in each pod, so no single substitution can be correct.
    */
-  private static final Set<String> OF_ONE_POD =
+  private static final Set<String> PER_POD_OPTIONS =
       Set.of("node.id", "broker.id", "advertised.listeners");
 
   @Override
@@ -45,18 +45,21 @@ public final class LiteralPlaceholder implements NodeRule {
             .or(() -> Placeholders.inAddress(setting.name(), text))
             .filter(each -> CheckedOption.isOption(node, setting.name()))
             .ifPresent(each -> inVariable(
-                reporter, setting, each, isCertain(each, setting.name(), text, node, reporter)));
+                reporter,
+                setting,
+                each,
+                isNeverExpanded(each, setting.name(), text, node, reporter)));
       } else if (setting.isWritten()) {
         Optional<Reference> literal = literal(setting.raw(), node.effective(), node)
             .or(() -> Placeholders.inAddress(setting.name(), setting.raw()));
         if (literal.isPresent() && CheckedOption.isOption(node, setting.name())) {
           boolean isCertain = setting.origin() == OptionOrigin.SCRIPT
-              || isCertain(literal.get(), setting.name(), setting.raw(), node, reporter);
+              || isNeverExpanded(literal.get(), setting.name(), setting.raw(), node, reporter);
           inFile(reporter, setting.name(), setting.keyPlace(), literal.get(), isCertain, node);
         }
       }
     }
-    for (ConfigFile file : node.meantFiles()) {
+    for (ConfigFile file : node.intendedConfigFiles()) {
       for (Entry entry : file.properties().orElseThrow().entries()) {
         literal(entry.value(), node.declared(), node)
             .filter(each -> CheckedOption.isOption(node, entry.name()))
@@ -65,7 +68,7 @@ public final class LiteralPlaceholder implements NodeRule {
                 entry.name(),
                 entry.place(),
                 each,
-                isCertain(each, entry.name(), entry.value(), node, reporter),
+                isNeverExpanded(each, entry.name(), entry.value(), node, reporter),
                 node));
       }
     }
@@ -107,14 +110,14 @@ public final class LiteralPlaceholder implements NodeRule {
    * the variable exists only in the pod or each pod needs a different value. Such tools handle
    * <code>${NAME}</code> and <code>{{ NAME }}</code>, but not config provider references.
    */
-  private static boolean isCertain(
+  private static boolean isNeverExpanded(
       Reference reference, String option, String text, KafkaNode node, Reporter reporter) {
     String name = reference.name().split("[^A-Za-z0-9_]", 2)[0];
-    return reporter.bundle().context().isOurs()
+    return reporter.bundle().context().isGenerated()
         || !reference.provider().isEmpty()
         || reference.text().startsWith("$(")
         || node.environment().get(name).isPresent()
-        || OF_ONE_POD.contains(option)
+        || PER_POD_OPTIONS.contains(option)
             && node.workload().replicas() > 1
             && !text.contains(node.podName())
             && Placeholders.in(text).stream().allMatch(each -> each.provider().isEmpty());

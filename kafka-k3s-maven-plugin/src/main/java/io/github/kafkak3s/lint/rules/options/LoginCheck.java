@@ -20,10 +20,10 @@ import java.util.Set;
 record LoginCheck(KafkaNode node, Reporter reporter) {
   private static final String LOGIN_FILE = "java.security.auth.login.config";
   private static final String LISTENERS = "listeners";
-  private static final List<String> OF_JVM = List.of("OPTS", "OPTIONS", "ARGS");
+  private static final List<String> JVM_VARIABLE_SUFFIXES = List.of("OPTS", "OPTIONS", "ARGS");
 
   void check() {
-    boolean isKnown = node.image().takesEveryVariable()
+    boolean isKnown = node.image().mapsAllKafkaVariables()
         && node.declared().complete()
         && node.environment().complete();
     if (node.listeners().stream().noneMatch(NodeListener::isSasl)) {
@@ -37,8 +37,8 @@ record LoginCheck(KafkaNode node, Reporter reporter) {
         boolean hasOption =
             node.declared().explicit(JaasSource.option(listener, mechanism)).isPresent();
         Optional<JaasSource> text = JaasSource.of(node, listener, mechanism);
-        boolean isSaid = text.isPresent() && hasFault(text.get(), listener)
-            || !hasOption && !mayHaveFile && isAbsent(listener, mechanism);
+        boolean isSaid = text.isPresent() && reportIfInvalid(text.get(), listener)
+            || !hasOption && !mayHaveFile && reportMissingJaas(listener, mechanism);
         if (isSaid) {
           return;
         }
@@ -46,7 +46,7 @@ record LoginCheck(KafkaNode node, Reporter reporter) {
     }
   }
 
-  private boolean hasFault(JaasSource text, NodeListener listener) {
+  private boolean reportIfInvalid(JaasSource text, NodeListener listener) {
     Optional<Fault> fault = text.jaas().fault();
     if (fault.isPresent()) {
       reporter
@@ -71,9 +71,9 @@ record LoginCheck(KafkaNode node, Reporter reporter) {
     return fault.isPresent() || text.modules(listener).isEmpty();
   }
 
-  private boolean isAbsent(NodeListener listener, String mechanism) {
+  private boolean reportMissingJaas(NodeListener listener, String mechanism) {
     String needed = JaasSource.option(listener, mechanism);
-    Optional<NodeOption> other = other();
+    Optional<NodeOption> other = unreadJaasOption();
     Place place = other
         .map(NodeOption::givenAt)
         .orElseGet(() -> node.declared().withDefaults(LISTENERS).orElseThrow().keyPlace());
@@ -96,7 +96,7 @@ record LoginCheck(KafkaNode node, Reporter reporter) {
   }
 
   /** Returns a JAAS option that no listener reads. */
-  private Optional<NodeOption> other() {
+  private Optional<NodeOption> unreadJaasOption() {
     for (NodeOption option : node.declared().all()) {
       boolean isRead = false;
       for (NodeListener listener : node.listeners()) {
@@ -116,7 +116,7 @@ record LoginCheck(KafkaNode node, Reporter reporter) {
    */
   private boolean mayHaveFile() {
     for (Variable variable : node.environment().all()) {
-      boolean isForJvm = OF_JVM.stream().anyMatch(variable.name()::endsWith);
+      boolean isForJvm = JVM_VARIABLE_SUFFIXES.stream().anyMatch(variable.name()::endsWith);
       if (variable.value().map(text -> text.contains(LOGIN_FILE)).orElse(isForJvm)) {
         return true;
       }

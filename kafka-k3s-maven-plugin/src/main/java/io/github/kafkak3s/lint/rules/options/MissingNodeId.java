@@ -30,13 +30,13 @@ public final class MissingNodeId implements NodeRule {
           .consequence("Kafka exits with \"Missing required configuration node.id\"")
           .causedBy(ForeignImageVariable.causeFor(node, "node.id"))
           .help(
-              node.image().isOfApache()
+              node.image().isApache()
                       && node.declared().lacks("process.roles")
                       && node.start().by() == KafkaStart.By.IMAGE
                   ? "set node.id, process.roles, controller.quorum.voters, controller.listener.names and the listeners: the image uses its defaults only if you set no option at all"
                   : DuplicateNodeId.help(node));
     }
-    Stream.concat(node.readFile().stream(), node.meantFiles().stream())
+    Stream.concat(node.readFile().stream(), node.intendedConfigFiles().stream())
         .flatMap(file -> file.properties().stream())
         .flatMap(file -> file.entries().stream())
         .filter(entry -> entry.name().equals("broker.id"))

@@ -16,7 +16,7 @@ public final class OptionOutOfPlace implements LintRule {
   @Override
   public void check(ManifestModel bundle, Reporter reporter) {
     for (CheckedOption option : CheckedOption.unknown(bundle)) {
-      boolean isConfluents = option.fact().name().startsWith("confluent.")
+      boolean isConfluents = option.setting().name().startsWith("confluent.")
           && CONFLUENT_SERVER.contains(option.node().container().image().shortRepository());
       if (option.status().status() == Status.MISPLACED && !isConfluents) {
         option.report(reporter).consequence("Kafka ignores it");

@@ -19,7 +19,7 @@ public final class RemovedOption implements LintRule {
       if (status == Status.REMOVED || status == Status.WITHOUT_EFFECT && !isZooKeeper) {
         boolean isLost = option.status().fix().isEmpty();
         Reporter.FindingBuilder report = option.report(reporter);
-        if (option.fact().isOfVariable() && option.fact().name().equals("port")) {
+        if (option.setting().isFromVariable() && option.setting().name().equals("port")) {
           // If the variable were simply removed, a Service named kafka would inject it again.
           report.help("use listeners, and set enableServiceLinks: false in the pod template");
         }

@@ -16,7 +16,7 @@ public final class StorageNeverFormatted implements NodeRule {
     if (node.isZooKeeper()) {
       return;
     }
-    String problem = isByStockFile(node)
+    String problem = formatsWithStockConfig(node)
         ? "kafka-storage format uses the image's own configuration file, which has other log"
             + " directories"
         : problem(node.format());
@@ -28,7 +28,7 @@ public final class StorageNeverFormatted implements NodeRule {
       reporter
           .at(place, problem)
           .consequence(
-              node.format().by() == By.NOTHING || isByStockFile(node)
+              node.format().by() == By.NOTHING || formatsWithStockConfig(node)
                   ? "Kafka exits with \"No readable meta.properties files found\""
                   : "kafka-storage format fails with \"argument --cluster-id/-t is required\","
                       + " and the disk stays unformatted")
@@ -41,7 +41,7 @@ public final class StorageNeverFormatted implements NodeRule {
    * Returns whether a script formats the storage with the stock config file of apache/kafka. That
    * file's log directory is under /tmp, so the real log directories stay unformatted.
    */
-  private static boolean isByStockFile(KafkaNode node) {
+  private static boolean formatsWithStockConfig(KafkaNode node) {
     List<String> words = node.format().arguments();
     String path = "";
     for (int i = 1; i < words.size(); i++) {
@@ -53,7 +53,7 @@ public final class StorageNeverFormatted implements NodeRule {
         .flatMap(container -> container.runs().stream())
         .allMatch(run -> run.isUnderstood() && !run.files().containsKey(stock));
     return node.format().by() == By.SCRIPT
-        && node.image().isOfApache()
+        && node.image().isApache()
         && stock.startsWith("/opt/kafka/config/")
         && node.container().mountOf(stock).isEmpty()
         && isUntouched

@@ -44,8 +44,8 @@ final class TieredStorage {
               + ENABLE);
     }
     if (options.lacks(LISTENER)
-        && isOfKafka(options)
-        && !sets(options, CLIENT + "bootstrap.servers")) {
+        && usesTopicBasedManager(options)
+        && !isSet(options, CLIENT + "bootstrap.servers")) {
       missing(enable.get(), LISTENER, reporter)
           .consequence(
               "the broker cannot connect to the topic __remote_log_metadata, and stops soon after"
@@ -63,10 +63,10 @@ final class TieredStorage {
     for (KafkaNode node : cluster.brokers()) {
       Optional<NodeOption> enable = enabled(node);
       Options options = node.declared();
-      if (enable.isPresent() && isOfKafka(options)) {
+      if (enable.isPresent() && usesTopicBasedManager(options)) {
         Optional<NodeOption> written = find(options, FACTOR);
         Optional<Long> factor =
-            written.isEmpty() ? Optional.of(3L) : written.get().value().flatMap(Options::whole);
+            written.isEmpty() ? Optional.of(3L) : written.get().value().flatMap(Options::parseLong);
         if (factor.orElse(0L) > brokers) {
           reporter
               .at(
@@ -102,7 +102,7 @@ final class TieredStorage {
    * Returns whether the broker is known to use Kafka's built-in, topic-based remote log metadata
    * manager.
    */
-  private static boolean isOfKafka(Options options) {
+  private static boolean usesTopicBasedManager(Options options) {
     return options.complete()
         && options.value(METADATA).orElse("").trim().startsWith("org.apache.kafka.");
   }
@@ -156,9 +156,9 @@ final class TieredStorage {
         || options.explicit("ssl.truststore.certificates").isPresent();
     if (listener.get().isEncrypted()
         && isOwnAuthority
-        && isOfKafka(options)
-        && !sets(options, "ssl.truststore.location")
-        && !sets(options, "ssl.truststore.certificates")) {
+        && usesTopicBasedManager(options)
+        && !isSet(options, "ssl.truststore.location")
+        && !isSet(options, "ssl.truststore.certificates")) {
       reporter
           .at(
               option.keyPlace(),
@@ -183,7 +183,7 @@ final class TieredStorage {
    * Returns whether a property of the metadata manager is set. Matches by suffix, because the
    * prefix is configurable.
    */
-  private static boolean sets(Options options, String ending) {
+  private static boolean isSet(Options options, String ending) {
     return find(options, ending).isPresent();
   }
 

@@ -39,11 +39,11 @@ record TokenCheck(KafkaNode node, Reporter reporter) {
     if (!node.isReleaseKnown() || !node.release().has(Threshold.OAUTH_ALLOWED_URLS)) {
       return;
     }
-    boolean validates = uses("server", "OAuthBearerValidatorCallbackHandler");
+    boolean validates = usesHandler("server", "OAuthBearerValidatorCallbackHandler");
     for (NodeOption option : node.declared().all()) {
       boolean isOpened = validates && option.name().endsWith(OPTIONS + "jwks.endpoint.url")
           || option.name().endsWith(OPTIONS + "token.endpoint.url")
-              && uses("login", "OAuthBearerLoginCallbackHandler");
+              && usesHandler("login", "OAuthBearerLoginCallbackHandler");
       if (option.isWritten() && isOpened && isRejected(option)) {
         return;
       }
@@ -55,7 +55,7 @@ record TokenCheck(KafkaNode node, Reporter reporter) {
   }
 
   /** Returns whether any listener uses the given built-in OAUTHBEARER callback handler. */
-  private boolean uses(String side, String name) {
+  private boolean usesHandler(String side, String name) {
     String option = "oauthbearer.sasl." + side + ".callback.handler.class";
     return node.listeners().stream()
         .filter(NodeListener::isSasl)
@@ -67,7 +67,7 @@ record TokenCheck(KafkaNode node, Reporter reporter) {
 
   private boolean isRejected(NodeOption option) {
     String url = option.value().orElse("").strip();
-    Optional<String> allowed = allowed();
+    Optional<String> allowed = allowedUrls();
     if (url.isEmpty() || allowed.isEmpty()) {
       return false;
     }
@@ -93,7 +93,7 @@ record TokenCheck(KafkaNode node, Reporter reporter) {
   /**
    * Returns the comma-separated URLs that the JVM allows, or empty if they cannot be determined.
    */
-  private Optional<String> allowed() {
+  private Optional<String> allowedUrls() {
     if (!node.image().isKnown() || !node.environment().complete()) {
       return Optional.empty();
     }

@@ -32,8 +32,8 @@ public final class UnknownOption implements LintRule {
       if (status != Status.LATER && status != Status.UNKNOWN) {
         continue;
       }
-      Optional<Variable> variable = option.fact().variable();
-      if (!option.fact().isOfVariable()) {
+      Optional<Variable> variable = option.setting().variable();
+      if (!option.setting().isFromVariable()) {
         option.report(reporter).latent().consequence(CONSEQUENCE).help(help(option));
       } else if (status == Status.LATER) {
         variable(option, variable.orElseThrow(), reporter).latent().help("");
@@ -47,7 +47,7 @@ public final class UnknownOption implements LintRule {
     }
     for (KafkaNode node : bundle.firstNodes()) {
       if (node.isStartedByImage() && node.image().isKnown()) {
-        withoutPrefix(node, reporter);
+        checkMissingPrefix(node, reporter);
       }
     }
   }
@@ -55,7 +55,7 @@ public final class UnknownOption implements LintRule {
   /**
    * Reports variables that name a property but lack the image's prefix, so the image ignores them.
    */
-  private static void withoutPrefix(KafkaNode node, Reporter reporter) {
+  private static void checkMissingPrefix(KafkaNode node, Reporter reporter) {
     Set<String> used = null;
     for (Variable variable : node.environment().all()) {
       String option = variable.name().toLowerCase(Locale.ROOT).replace('_', '.');
@@ -90,7 +90,7 @@ public final class UnknownOption implements LintRule {
    */
   private static String help(CheckedOption option) {
     return NearestName.of(
-            option.fact().name(), option.node().declared().catalogue().names(OptionKind.BROKER))
+            option.setting().name(), option.node().declared().catalogue().names(OptionKind.BROKER))
         .filter(near -> option.status().status() == Status.UNKNOWN)
         .filter(near -> option.node().declared().explicit(near).isPresent())
         .map(near -> "remove it: " + near + " is set too")
@@ -110,7 +110,7 @@ public final class UnknownOption implements LintRule {
    * or in the word boundaries. Images convert every variable with their prefix to a property.
    */
   private static boolean isMisspelt(CheckedOption option) {
-    String name = option.fact().name();
+    String name = option.setting().name();
     String letters = name.replace(".", "");
     for (String known : option.node().declared().catalogue().names(OptionKind.BROKER)) {
       // For example, min.in.sync.replicas is min.insync.replicas with an extra dot.
@@ -119,11 +119,11 @@ public final class UnknownOption implements LintRule {
       }
     }
     return NearestName.of(name, option.node().declared().catalogue().names(OptionKind.BROKER))
-        .filter(near -> isAlmost(name.split("\\."), near.split("\\.")))
+        .filter(near -> differsInOneWord(name.split("\\."), near.split("\\.")))
         .isPresent();
   }
 
-  private static boolean isAlmost(String[] words, String[] others) {
+  private static boolean differsInOneWord(String[] words, String[] others) {
     if (words.length != others.length) {
       return false;
     }

@@ -36,7 +36,9 @@ public final class UnsatisfiableReplication implements ClusterRule {
   @Override
   public void check(KafkaCluster cluster, Reporter reporter) {
     Optional<Set<Integer>> brokers = cluster.brokerIds();
-    if (cluster.others().isEmpty() && brokers.isPresent() && !brokers.get().isEmpty()) {
+    if (cluster.nodesWithUnknownRoles().isEmpty()
+        && brokers.isPresent()
+        && !brokers.get().isEmpty()) {
       check(cluster, brokers.get().size(), reporter);
       TieredStorage.checkBrokers(cluster, brokers.get().size(), reporter);
       // If the bundle has several clusters, it is unknown which cluster a script connects to.
@@ -50,7 +52,7 @@ public final class UnsatisfiableReplication implements ClusterRule {
       ManifestModel bundle, KafkaCluster cluster, int brokers, Reporter reporter) {
     for (TopicCall call : bundle.topicCalls()) {
       if (call.factor().orElse(0L) > brokers
-          && !call.isElsewhere(cluster, bundle)
+          && !call.targetsOtherCluster(cluster, bundle)
           && !hasFallback(call, bundle, brokers)) {
         reporter
             .at(

@@ -25,7 +25,7 @@ public final class ZooKeeperMode implements ClusterRule {
     NodeOption connect = node.declared().explicit("zookeeper.connect").orElseThrow();
     boolean isOver = node.release().has(Threshold.KRAFT_ONLY);
     // The entrypoint always formats the disk, which fails without process.roles.
-    boolean isFormatted = node.image().isOfApache() && node.isStartedByImage();
+    boolean isFormatted = node.image().isApache() && node.isStartedByImage();
     if (isOver || isFormatted) {
       reporter
           .at(

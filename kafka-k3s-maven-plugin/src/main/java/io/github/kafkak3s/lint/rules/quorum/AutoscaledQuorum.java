@@ -42,7 +42,7 @@ public final class AutoscaledQuorum implements LintRule {
    * Returns the minimum replica count of an autoscaler, or -1 if it is unknown. The default is 1,
    * or 0 for KEDA.
    */
-  private static int least(K8sObject scaler) {
+  private static int minReplicas(K8sObject scaler) {
     boolean isKeda = scaler.is("ScaledObject");
     String written = scaler.node().textAt("spec", isKeda ? "minReplicaCount" : "minReplicas");
     return written.isEmpty() ? isKeda ? 0 : 1 : Digits.number(written, 9);
@@ -52,7 +52,7 @@ public final class AutoscaledQuorum implements LintRule {
       Reporter reporter, K8sObject scaler, Workload workload, List<KafkaNode> nodes) {
     boolean votes = nodes.stream().anyMatch(KafkaNode::isController);
     boolean isKnown = nodes.stream().noneMatch(node -> node.roles().isEmpty());
-    int least = least(scaler);
+    int least = minReplicas(scaler);
     boolean isStopped = votes && least >= 0 && least * 2 <= nodes.size();
     if (votes || isKnown) {
       reporter

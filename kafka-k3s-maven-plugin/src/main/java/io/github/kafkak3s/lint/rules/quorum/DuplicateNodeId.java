@@ -30,7 +30,7 @@ public final class DuplicateNodeId implements WorkloadRule {
     for (KafkaNode node : reporter.bundle().nodesOf(workload)) {
       KafkaNode first =
           node.nodeId().map(id -> isOnEach ? node : byId.putIfAbsent(id, node)).orElse(null);
-      if (first != null && node.idFact().isPresent()) {
+      if (first != null && node.idOption().isPresent()) {
         boolean isOnlyVoter = node.isController()
             && node.voters()
                 .filter(voters -> voters.ids().equals(Set.of(node.nodeId().get())))
@@ -38,7 +38,7 @@ public final class DuplicateNodeId implements WorkloadRule {
         boolean starts = isOnlyVoter || !node.isController();
         reporter
             .at(
-                node.idFact().get().givenAt(),
+                node.idOption().get().givenAt(),
                 (workload.object().is("StatefulSet")
                         ? "the pods %s and %s both".formatted(first.podName(), node.podName())
                         : "all pods of " + workload.displayName())

@@ -42,7 +42,7 @@ public final class DynamicQuorumFormat implements LintRule {
     }
     for (KafkaNode node : bundle.nodes()) {
       FormatCommand format = node.format();
-      if (isByApacheImage(node) && isDynamic(node) && !isStatic(node)) {
+      if (isFormattedByApacheImage(node) && isDynamic(node) && !isStatic(node)) {
         reporter
             .at(
                 node.declared().explicit(DYNAMIC).orElseThrow().keyPlace(),
@@ -55,7 +55,7 @@ public final class DynamicQuorumFormat implements LintRule {
                 "use controller.quorum.voters, or an init container: " + votersFlag(bundle, node));
         continue;
       }
-      if (!isByKnownScript(node)) {
+      if (!isFormattedByKnownScript(node)) {
         continue;
       }
       Optional<String> flag = flag(format.arguments(), VOTER_FLAGS);
@@ -92,14 +92,15 @@ public final class DynamicQuorumFormat implements LintRule {
     return controllers == 1
         ? "format with --standalone"
         : "format with --standalone on the first controller and --no-initial-controllers on the"
-            + " others, which " + joining(node) + "; or with the same --initial-controllers on all";
+            + " others, which " + joinHelp(node)
+            + "; or with the same --initial-controllers on all";
   }
 
   /**
    * Returns whether a script formats a controller's disk and all arguments of the command are
    * known.
    */
-  private static boolean isByKnownScript(KafkaNode node) {
+  private static boolean isFormattedByKnownScript(KafkaNode node) {
     for (String word : node.format().arguments()) {
       if (word.indexOf('$') >= 0 || word.indexOf('<') >= 0 || word.isEmpty()) {
         return false;
@@ -133,7 +134,7 @@ public final class DynamicQuorumFormat implements LintRule {
       if (node.format().by() == By.SCRIPT && !isStatic(node)) {
         if (arguments.contains("--standalone") || arguments.contains("-s")) {
           alone.add(node);
-        } else if (flag(arguments, OBSERVER_FLAGS).isPresent() && !joins(bundle, node)) {
+        } else if (flag(arguments, OBSERVER_FLAGS).isPresent() && !mayJoinQuorum(bundle, node)) {
           observers.add(node);
         }
       }
@@ -153,7 +154,7 @@ public final class DynamicQuorumFormat implements LintRule {
               "each controller forms its own quorum and elects itself: they are separate clusters"
                   + " and share no metadata")
           .help("use --standalone on the first controller only and --no-initial-controllers on"
-              + " the others, which " + joining(second) + "; or --initial-controllers with the"
+              + " the others, which " + joinHelp(second) + "; or --initial-controllers with the"
               + " same list on all");
     }
   }
@@ -167,21 +168,21 @@ public final class DynamicQuorumFormat implements LintRule {
         .latent()
         .consequence("while %s is down, there is no leader; if its disk is lost, so is the cluster"
             .formatted(voter.podName()))
-        .help("let the other controllers join: they " + joining(observer));
+        .help("let the other controllers join: they " + joinHelp(observer));
   }
 
   /**
    * Returns whether a controller may become a voter after it starts, through auto-join or
    * {@code add-controller}.
    */
-  private static boolean joins(ManifestModel bundle, KafkaNode node) {
+  private static boolean mayJoinQuorum(ManifestModel bundle, KafkaNode node) {
     return !node.declared().complete()
         || node.declared().flag(AUTO_JOIN).orElse(false)
         || bundle.hasScriptWith("kafka-metadata-quorum", "add-controller");
   }
 
   /** Returns the message fragment that explains how a controller becomes a voter. */
-  private static String joining(KafkaNode node) {
+  private static String joinHelp(KafkaNode node) {
     return (node.declared().catalogue().broker(AUTO_JOIN).isPresent()
             ? "join by " + AUTO_JOIN + "=true, or "
             : "join ")
@@ -197,7 +198,7 @@ public final class DynamicQuorumFormat implements LintRule {
       return;
     }
     for (KafkaNode node : cluster.nodes()) {
-      boolean isObserver = isByKnownScript(node)
+      boolean isObserver = isFormattedByKnownScript(node)
           && !isStatic(node)
           && isDynamic(node)
           && flag(node.format().arguments(), OBSERVER_FLAGS).isPresent();
@@ -209,7 +210,7 @@ public final class DynamicQuorumFormat implements LintRule {
     for (KafkaNode node : cluster.controllers()) {
       // These controllers may join a quorum of another bundle.
       for (String server : node.declared().list(DYNAMIC).orElse(List.of())) {
-        if (!bundle.resolve(HostForm.withoutPort(server), cluster).isOfBundle()) {
+        if (!bundle.resolve(HostForm.withoutPort(server), cluster).refersToBundle()) {
           return;
         }
       }
@@ -226,7 +227,7 @@ public final class DynamicQuorumFormat implements LintRule {
               count == 1
                   ? "use --standalone"
                   : "use --standalone on the first controller only; the others "
-                      + joining(cluster.controllers().get(0)));
+                      + joinHelp(cluster.controllers().get(0)));
     }
   }
 
@@ -234,9 +235,9 @@ public final class DynamicQuorumFormat implements LintRule {
    * Returns whether the apache/kafka entrypoint formats a controller's disk. It passes no voter
    * flag (KafkaDockerWrapper, 3.9 to 4.4).
    */
-  private static boolean isByApacheImage(KafkaNode node) {
+  private static boolean isFormattedByApacheImage(KafkaNode node) {
     return node.format().by() == By.IMAGE
-        && node.image().isOfApache()
+        && node.image().isApache()
         && node.isController()
         && node.declared().complete();
   }

@@ -21,13 +21,14 @@ public final class EphemeralQuorum implements ClusterRule {
     }
     for (KafkaNode node : cluster.controllers()) {
       Optional<LogDirectory> directory = metadataDirectory(node);
-      if (directory.isPresent() && !directory.get().isOnLastingVolume()) {
-        EphemeralData.onNoVolume(node, directory.get(), "the metadata log of controllers", reporter)
+      if (directory.isPresent() && !directory.get().isOnPersistentVolume()) {
+        EphemeralData.reportNotPersistent(
+                node, directory.get(), "the metadata log of controllers", reporter)
             .consequence("a rescheduled pod starts with an empty disk; a majority of empty voters"
                 + " elects a leader with an empty log, and the cluster's data is lost");
       } else {
         DeletedLogDirectory.of(node)
-            .ifPresent(emptied -> EphemeralData.emptied(node, emptied, reporter)
+            .ifPresent(emptied -> EphemeralData.reportDeletedDirectory(node, emptied, reporter)
                 .consequence("each restart deletes the metadata log of a voter and all replicas of"
                     + " its broker; after a rolling restart the cluster's data is lost"));
       }
@@ -38,7 +39,7 @@ public final class EphemeralQuorum implements ClusterRule {
   private static Optional<LogDirectory> metadataDirectory(KafkaNode node) {
     List<LogDirectory> directories = node.logDirectories();
     for (LogDirectory directory : directories) {
-      if (directory.fact().name().equals(METADATA)) {
+      if (directory.option().name().equals(METADATA)) {
         return Optional.of(directory);
       }
     }

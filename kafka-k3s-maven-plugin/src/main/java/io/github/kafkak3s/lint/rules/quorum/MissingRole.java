@@ -17,11 +17,11 @@ public final class MissingRole implements ClusterRule {
     if (!cluster.isComplete() || cluster.isZooKeeper()) {
       return;
     }
-    if (cluster.controllers().isEmpty() && !isElsewhere(cluster, reporter.bundle())) {
+    if (cluster.controllers().isEmpty() && !hasExternalQuorum(cluster, reporter.bundle())) {
       report(
           reporter, cluster, Role.CONTROLLER, "no broker can register, and port 9092 never opens");
     }
-    boolean meansBrokers = reporter.bundle().context().isOurs()
+    boolean meansBrokers = reporter.bundle().context().isGenerated()
         || cluster.nodes().stream()
             .flatMap(node -> node.listeners().stream())
             .anyMatch(listener -> !listener.isController());
@@ -31,14 +31,14 @@ public final class MissingRole implements ClusterRule {
   }
 
   /** Returns whether any of the quorum's hosts is outside this bundle. */
-  private static boolean isElsewhere(KafkaCluster cluster, ManifestModel bundle) {
+  private static boolean hasExternalQuorum(KafkaCluster cluster, ManifestModel bundle) {
     Stream<String> voters = cluster.voterList().stream().map(Voter::host);
     Stream<String> bootstrap = cluster.nodes().stream()
         .flatMap(node ->
             node.declared().list("controller.quorum.bootstrap.servers").orElse(List.of()).stream())
         .map(HostForm::withoutPort);
     return Stream.concat(voters, bootstrap)
-        .anyMatch(host -> !bundle.resolve(host, cluster).isOfBundle());
+        .anyMatch(host -> !bundle.resolve(host, cluster).refersToBundle());
   }
 
   private static void report(

@@ -24,13 +24,15 @@ public final class NodeIdOverlap implements ClusterRule {
   private static void report(Reporter reporter, KafkaNode first, KafkaNode node) {
     Reporter.FindingBuilder report = reporter
         .at(
-            node.idFact().orElseThrow().givenAt(),
+            node.idOption().orElseThrow().givenAt(),
             "%s and %s both have the node id %s"
                 .formatted(first.podName(), node.podName(), node.nodeId().orElseThrow()))
         .consequence(
             "the controller rejects the second broker with DUPLICATE_BROKER_REGISTRATION; voters"
                 + " with the same id reject each other's votes")
         .help("use separate ranges of node ids: 0, 1, 2 for controllers, 100, 101, … for brokers");
-    first.idFact().ifPresent(option -> report.related(option.givenAt(), "the same id is set here"));
+    first
+        .idOption()
+        .ifPresent(option -> report.related(option.givenAt(), "the same id is set here"));
   }
 }

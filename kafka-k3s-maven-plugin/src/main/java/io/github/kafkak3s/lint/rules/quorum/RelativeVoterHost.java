@@ -13,7 +13,7 @@ import java.util.Optional;
 public final class RelativeVoterHost implements ClusterRule {
   @Override
   public void check(KafkaCluster cluster, Reporter reporter) {
-    Optional<Voters> voters = cluster.voters().filter(each -> each.fact().isWritten());
+    Optional<Voters> voters = cluster.voters().filter(each -> each.option().isWritten());
     if (voters.isEmpty()) {
       return;
     }
@@ -22,7 +22,9 @@ public final class RelativeVoterHost implements ClusterRule {
       ResolvedHost resolved = reporter.bundle().resolve(host, cluster);
       if (isRelative(resolved)) {
         reporter
-            .at(voters.get().fact().valuePlace(), "the voter host " + host + " is a relative name")
+            .at(
+                voters.get().option().valuePlace(),
+                "the voter host " + host + " is a relative name")
             .consequence("it resolves only with the search domains of the pod's namespace: not from"
                 + " another namespace, not with dnsPolicy Default or None; each lookup tries several"
                 + " names")
@@ -35,7 +37,7 @@ public final class RelativeVoterHost implements ClusterRule {
   private static boolean isRelative(ResolvedHost host) {
     return !host.host().endsWith(".")
         && !host.host().contains(".svc.")
-        && (host.isOfCluster() && host.kind() != ResolvedHost.Kind.BELOW_OTHER_SERVICE
+        && (host.isClusterInternal() && host.kind() != ResolvedHost.Kind.BELOW_OTHER_SERVICE
             || host.host().indexOf('.') < 0
                 && !host.host().isEmpty()
                 && !HostForm.isAddress(host.host())

@@ -55,7 +55,7 @@ public final class ReplicatedByDeployment implements WorkloadRule {
     boolean isKnown = nodes.stream().noneMatch(node -> node.logDirectories().isEmpty());
     return workload.replicas() == 1
         && (isKnown && !nodes.isEmpty()
-            ? nodes.get(0).logDirectories().stream().noneMatch(LogDirectory::isOnLastingVolume)
+            ? nodes.get(0).logDirectories().stream().noneMatch(LogDirectory::isOnPersistentVolume)
             : workload.volumes().stream()
                 .noneMatch(volume ->
                     volume.at("persistentVolumeClaim") != null || volume.at("hostPath") != null));

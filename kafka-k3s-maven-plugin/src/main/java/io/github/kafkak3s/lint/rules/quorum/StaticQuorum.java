@@ -13,10 +13,10 @@ public final class StaticQuorum implements ClusterRule {
   public void check(KafkaCluster cluster, Reporter reporter) {
     cluster
         .voters()
-        .filter(voters -> voters.fact().isWritten() && !cluster.isDynamic())
+        .filter(voters -> voters.option().isWritten() && !cluster.isDynamic())
         .ifPresent(voters -> reporter
             .at(
-                voters.fact().valuePlace(),
+                voters.option().valuePlace(),
                 "the controller quorum is a fixed list: " + shown(voters))
             .consequence(
                 "adding a controller changes the list in every pod, and new controllers with"

@@ -15,7 +15,7 @@ import io.github.kafkak3s.manifests.nodes.KafkaNode;
 public final class UnguardedFormat implements ClusterRule {
   @Override
   public void check(KafkaCluster cluster, Reporter reporter) {
-    if (reporter.bundle().context().isOurs() || cluster.controllers().size() < 2) {
+    if (reporter.bundle().context().isGenerated() || cluster.controllers().size() < 2) {
       return;
     }
     for (KafkaNode node : cluster.controllers()) {

@@ -28,13 +28,13 @@ public final class VotersDiffer implements ClusterRule {
       }
       if (first == null) {
         first = node;
-      } else if (!isSame(first, node)) {
+      } else if (!haveSameVoters(first, node)) {
         reporter
             .at(
-                node.voters().get().fact().valuePlace(),
+                node.voters().get().option().valuePlace(),
                 "%s has the voters %s, but %s has %s"
                     .formatted(node.podName(), shown(node), first.podName(), shown(first)))
-            .related(first.voters().get().fact().valuePlace(), "the other list")
+            .related(first.voters().get().option().valuePlace(), "the other list")
             .consequence(
                 "a node with a different list elects itself or only observes: the cluster looks"
                     + " healthy until a node fails, and can then have two active controllers")
@@ -48,7 +48,7 @@ public final class VotersDiffer implements ClusterRule {
    * Returns whether two nodes have the same voter list. A node may list itself under a different
    * address.
    */
-  private static boolean isSame(KafkaNode one, KafkaNode other) {
+  private static boolean haveSameVoters(KafkaNode one, KafkaNode other) {
     Map<Integer, Voter> mine = byId(one);
     Map<Integer, Voter> its = byId(other);
     if (!mine.keySet().equals(its.keySet())) {

@@ -32,16 +32,16 @@ public final class VotersMismatch implements ClusterRule {
   @Override
   public void check(KafkaCluster cluster, Reporter reporter) {
     for (KafkaNode node : cluster.nodes()) {
-      wildcard(node, cluster, reporter);
+      checkWildcardVoter(node, cluster, reporter);
     }
     if (isKnown(cluster) && !cluster.controllers().isEmpty()) {
-      for (Voters voters : lists(cluster)) {
+      for (Voters voters : distinctVoterLists(cluster)) {
         check(voters, cluster, reporter);
       }
       for (KafkaNode node : cluster.nodes()) {
         if (!node.isController() && node.workload().containers().size() == 1) {
-          localhost(node, reporter);
-          servers(node, cluster, reporter);
+          checkLocalhostVoter(node, reporter);
+          checkBootstrapServers(node, cluster, reporter);
         }
       }
     }
@@ -50,7 +50,7 @@ public final class VotersMismatch implements ClusterRule {
   /**
    * Returns the distinct voter lists of a cluster's nodes. KK2110 reports differences between them.
    */
-  private static Collection<Voters> lists(KafkaCluster cluster) {
+  private static Collection<Voters> distinctVoterLists(KafkaCluster cluster) {
     Map<List<Voter>, Voters> lists = new LinkedHashMap<>();
     cluster.voters().ifPresent(voters -> lists.put(voters.voters(), voters));
     if (!cluster.isDynamic()) {
@@ -62,12 +62,12 @@ public final class VotersMismatch implements ClusterRule {
   }
 
   /** Reports a voter with the host 0.0.0.0, which makes every node reject the whole list. */
-  private static void wildcard(KafkaNode node, KafkaCluster cluster, Reporter reporter) {
+  private static void checkWildcardVoter(KafkaNode node, KafkaCluster cluster, Reporter reporter) {
     for (Voter voter : node.voterList()) {
       if (voter.host().equals("0.0.0.0") && !node.isBefore(Threshold.ROUTABLE_VOTERS)) {
         reporter
             .at(
-                node.voters().orElseThrow().fact().valuePlace(),
+                node.voters().orElseThrow().option().valuePlace(),
                 "controller.quorum.voters contains %s, but 0.0.0.0 is only valid as a bind address"
                     .formatted(voter))
             .consequence("Kafka exits at startup: Host string (0.0.0.0) is not routeable")
@@ -79,12 +79,12 @@ public final class VotersMismatch implements ClusterRule {
   }
 
   /** Reports a broker-only node whose voter list points to localhost. */
-  private static void localhost(KafkaNode broker, Reporter reporter) {
+  private static void checkLocalhostVoter(KafkaNode broker, Reporter reporter) {
     for (Voter voter : broker.voterList()) {
       if (HostForm.isLoopback(voter.host())) {
         reporter
             .at(
-                broker.voters().orElseThrow().fact().valuePlace(),
+                broker.voters().orElseThrow().option().valuePlace(),
                 "the voter %s points to localhost, but %s is not a controller"
                     .formatted(voter, broker.podName()))
             .consequence("the broker finds no controller and exits")
@@ -95,7 +95,8 @@ public final class VotersMismatch implements ClusterRule {
   }
 
   /** Reports a broker for which no host in {@code controller.quorum.bootstrap.servers} exists. */
-  private static void servers(KafkaNode broker, KafkaCluster cluster, Reporter reporter) {
+  private static void checkBootstrapServers(
+      KafkaNode broker, KafkaCluster cluster, Reporter reporter) {
     Optional<NodeOption> option = broker.declared().explicit(SERVERS);
     List<String> servers = broker.declared().list(SERVERS).orElse(List.of());
     for (String server : servers) {
@@ -119,7 +120,7 @@ public final class VotersMismatch implements ClusterRule {
     Optional<String> problem = problem(voters, cluster, reporter.bundle());
     if (problem.isPresent()) {
       Reporter.FindingBuilder report = reporter
-          .at(voters.fact().valuePlace(), problem.get())
+          .at(voters.option().valuePlace(), problem.get())
           .consequence(
               "a controller that is not in the list exits at startup, and a voter that does"
                   + " not exist counts as down")
@@ -145,7 +146,7 @@ public final class VotersMismatch implements ClusterRule {
   }
 
   private static boolean isKnown(KafkaCluster cluster) {
-    return cluster.others().isEmpty()
+    return cluster.nodesWithUnknownRoles().isEmpty()
         && cluster.controllers().stream().allMatch(node -> node.nodeId().isPresent());
   }
 
@@ -162,7 +163,7 @@ public final class VotersMismatch implements ClusterRule {
     for (Voter voter : voters.voters()) {
       isMissing |= !controllers.containsKey(voter.id())
           && (isBroker(voter.id(), cluster)
-              || bundle.resolve(voter.host(), cluster).isOfBundle());
+              || bundle.resolve(voter.host(), cluster).refersToBundle());
     }
     if (isMissing || !ids.containsAll(controllers.keySet())) {
       return Optional.of(
@@ -256,7 +257,7 @@ public final class VotersMismatch implements ClusterRule {
         Service service = host.service().orElseThrow();
         reporter
             .at(
-                voters.fact().valuePlace(),
+                voters.option().valuePlace(),
                 "the voter %s names the Service %s, which has no port %s"
                     .formatted(voter, service.name(), voter.port()))
             .consequence(

@@ -29,9 +29,9 @@ public final class ApiValidation implements LintRule {
   @Override
   public void check(ManifestModel bundle, Reporter reporter) {
     for (K8sObject object : bundle.set().objects()) {
-      DemandedValues.Faults faults = (place, fault, help) ->
+      FieldValidator.Faults faults = (place, fault, help) ->
           report(place, fault, help.isEmpty() ? HELP : help, object, reporter);
-      new DemandedValues(object, (node, fault) -> {}, faults).check(TypedValue.of(object));
+      new FieldValidator(object, (node, fault) -> {}, faults).check(TypedValue.of(object));
       if (object.is("ConfigMap") && ApiGroups.isBuiltIn(object.group())) {
         configMap(object, (place, fault) -> report(place, fault, HELP, object, reporter));
       }

@@ -81,7 +81,7 @@ public record BrokerAddress(
   public static List<BrokerAddress> of(ManifestModel bundle, Workload client) {
     List<BrokerAddress> found = new ArrayList<>();
     for (Container container : client.allContainers()) {
-      if (isElsewhere(container)) {
+      if (usesKubectl(container)) {
         return List.of();
       }
       for (Container.EnvEntry entry : container.env()) {
@@ -98,9 +98,9 @@ public record BrokerAddress(
       }
     }
     if (found.stream().allMatch(address -> address.use() == Use.WAIT)
-        && !isToldBy(client, "secretKeyRef")) {
-      boolean isByFile = !isToldBy(client, "configMapKeyRef")
-          && !isToldBy(client, "value")
+        && !hasBootstrapVariableFrom(client, "secretKeyRef")) {
+      boolean isByFile = !hasBootstrapVariableFrom(client, "configMapKeyRef")
+          && !hasBootstrapVariableFrom(client, "value")
           && client.allContainers().stream()
               .flatMap(container -> container.node().itemsAt("envFrom").stream())
               .allMatch(source -> source.at("secretRef") == null);
@@ -120,7 +120,7 @@ public record BrokerAddress(
    * Returns whether a bootstrap server variable gets its value from the given source, such as
    * {@code secretKeyRef}. Such a variable overrides config files.
    */
-  private static boolean isToldBy(Workload client, String source) {
+  private static boolean hasBootstrapVariableFrom(Workload client, String source) {
     for (Container container : client.allContainers()) {
       for (Container.EnvEntry entry : container.env()) {
         if ((entry.node().at(source) != null || entry.node().at("valueFrom", source) != null)
@@ -136,7 +136,7 @@ public record BrokerAddress(
    * Returns whether a container uses kubectl, and so may connect from another pod or through a
    * forwarded port.
    */
-  private static boolean isElsewhere(Container container) {
+  private static boolean usesKubectl(Container container) {
     return container.image().text().contains("kubectl")
         || container.commandLine().stream().anyMatch(word -> word.text().contains("kubectl"));
   }
@@ -245,7 +245,7 @@ public record BrokerAddress(
   List<NodeListener> listeners(ManifestModel bundle, ResolvedHost target) {
     List<NodeListener> listeners = new ArrayList<>();
     for (KafkaNode node : bundle.firstNodes()) {
-      if (target.means(node.workload())) {
+      if (target.refersTo(node.workload())) {
         if (node.listeners().isEmpty()) {
           return List.of();
         }

@@ -23,9 +23,9 @@ import java.util.function.Function;
  * @param bundle a complete bundle
  * @param mayHoldMore whether an operator may create additional Services
  */
-record BrokerNames(ManifestModel bundle, boolean mayHoldMore) {
+record BrokerNames(ManifestModel bundle, boolean mayHaveMoreServices) {
   /** The default namespace of KEDA's operator, which connects to the brokers. */
-  static final String OF_KEDA = "keda";
+  static final String KEDA_NAMESPACE = "keda";
 
   private record Fault(Severity severity, String what, String help) {}
 
@@ -35,11 +35,11 @@ record BrokerNames(ManifestModel bundle, boolean mayHoldMore) {
     }
     for (Workload client : bundle.workloads()) {
       if (bundle.nodesOf(client).isEmpty() && client.podSpec().at("dnsConfig") == null) {
-        registry(client, reporter);
+        checkSchemaRegistry(client, reporter);
         check(
             client.object(),
             host -> bundle.dns().resolve(host, client),
-            isAlone(client),
+            hasNoLocalBroker(client),
             BrokerAddress.of(bundle, client),
             reporter);
       }
@@ -47,7 +47,7 @@ record BrokerNames(ManifestModel bundle, boolean mayHoldMore) {
     for (K8sObject scaler : bundle.set().ofKind("ScaledObject")) {
       check(
           scaler,
-          host -> bundle.dns().resolve(host, OF_KEDA),
+          host -> bundle.dns().resolve(host, KEDA_NAMESPACE),
           true,
           BrokerAddress.ofTriggers(scaler),
           reporter);
@@ -58,7 +58,7 @@ record BrokerNames(ManifestModel bundle, boolean mayHoldMore) {
    * Reports a Schema Registry with no usable bootstrap server. It skips every server whose scheme
    * is not its security protocol.
    */
-  private void registry(Workload client, Reporter reporter) {
+  private void checkSchemaRegistry(Workload client, Reporter reporter) {
     if (client.containers().size() != 1
         || !client.containers().get(0).image().repository().endsWith("cp-schema-registry")) {
       return;
@@ -121,7 +121,7 @@ record BrokerNames(ManifestModel bundle, boolean mayHoldMore) {
 
   private Optional<Fault> fault(K8sObject client, ResolvedHost host, boolean isAlone, int port) {
     if (host.kind() == ResolvedHost.Kind.LOOPBACK) {
-      return isAlone && isPortOfBrokers(port)
+      return isAlone && isBrokerPort(port)
           ? Optional.of(new Fault(
               ERROR,
               client.is("ScaledObject")
@@ -130,12 +130,12 @@ record BrokerNames(ManifestModel bundle, boolean mayHoldMore) {
               "use the Service of the brokers"))
           : Optional.empty();
     }
-    if (mayHoldMore) {
+    if (mayHaveMoreServices) {
       return Optional.empty();
     }
     return switch (host.kind()) {
       case OTHER_NAMESPACE ->
-        bundle.firstNodes().stream().anyMatch(node -> host.means(node.workload()))
+        bundle.firstNodes().stream().anyMatch(node -> host.refersTo(node.workload()))
             ? Optional.of(elsewhere(client, host))
             : noService(host, port);
       case BARE_POD ->
@@ -150,7 +150,7 @@ record BrokerNames(ManifestModel bundle, boolean mayHoldMore) {
 
   private Fault elsewhere(K8sObject client, ResolvedHost host) {
     boolean isShort =
-        host.namespace().equals(client.is("ScaledObject") ? OF_KEDA : client.namespace());
+        host.namespace().equals(client.is("ScaledObject") ? KEDA_NAMESPACE : client.namespace());
     String own = host.pod()
         .map(PodIdentity::namespace)
         .orElseGet(() -> host.service().orElseThrow().object().namespace());
@@ -171,7 +171,7 @@ record BrokerNames(ManifestModel bundle, boolean mayHoldMore) {
   private Optional<Fault> noService(ResolvedHost host, int port) {
     boolean isHere = host.host().indexOf('.') < 0
         || bundle.firstNodes().stream().anyMatch(node -> node.namespace().equals(host.namespace()));
-    return isHere && isPortOfBrokers(port)
+    return isHere && isBrokerPort(port)
         ? Optional.of(new Fault(
             WARNING,
             "the bundle has no Service " + host.host().split("\\.")[0],
@@ -183,7 +183,7 @@ record BrokerNames(ManifestModel bundle, boolean mayHoldMore) {
    * Returns whether Kafka uses a port. This filters out MQTT and Celery brokers, whose settings
    * have similar names.
    */
-  private boolean isPortOfBrokers(int port) {
+  private boolean isBrokerPort(int port) {
     return bundle.firstNodes().stream()
         .anyMatch(node -> node.listenerAt(port).isPresent()
             || bundle.servicesOf(node.workload()).stream()
@@ -192,7 +192,7 @@ record BrokerNames(ManifestModel bundle, boolean mayHoldMore) {
   }
 
   /** Returns whether no broker or proxy can be listening on localhost in the client's pods. */
-  private boolean isAlone(Workload client) {
+  private boolean hasNoLocalBroker(Workload client) {
     boolean hasSidecar = client.initContainers().stream()
         .anyMatch(container -> container.node().textAt("restartPolicy").equals("Always"));
     if (client.containers().size() != 1 || client.isOnHostNetwork() || hasSidecar) {
@@ -200,7 +200,7 @@ record BrokerNames(ManifestModel bundle, boolean mayHoldMore) {
     }
     Container only = client.containers().get(0);
     for (YamlNode port : only.node().itemsAt("ports")) {
-      if (isPortOfBrokers(Ports.number(port.textAt("containerPort")))) {
+      if (isBrokerPort(Ports.number(port.textAt("containerPort")))) {
         return false;
       }
     }

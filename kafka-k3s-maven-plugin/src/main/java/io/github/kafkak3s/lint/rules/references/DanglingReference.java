@@ -25,10 +25,10 @@ import java.util.Set;
 
 /** KK1002: reports references to objects or bootstrap servers that do not exist. */
 public final class DanglingReference implements LintRule {
-  private static final Map<String, Set<String>> ALWAYS_THERE = Map.of(
+  private static final Map<String, Set<String>> BUILT_IN_OBJECTS = Map.of(
       "ConfigMap", Set.of("kube-root-ca.crt"),
       "ServiceAccount", Set.of("default"),
-      "StorageClass", Set.of(StorageClass.OF_K3S),
+      "StorageClass", Set.of(StorageClass.K3S_DEFAULT),
       "PriorityClass", Set.of("system-node-critical", "system-cluster-critical"));
   /**
    * Kinds that are often created outside the bundle: by hand, by an operator or from another
@@ -47,7 +47,7 @@ public final class DanglingReference implements LintRule {
   @Override
   public void check(ManifestModel bundle, Reporter reporter) {
     boolean isReadable = bundle.set().otherDocuments().stream().noneMatch(EncryptedDocument::is);
-    Set<String> made = ObjectSources.texts(bundle);
+    Set<String> made = ObjectSources.possibleNames(bundle);
     MisplacedObjects misplaced = new MisplacedObjects(bundle);
     for (Workload workload : bundle.workloads()) {
       for (Mount mount : Mounts.undeclared(workload)) {
@@ -74,31 +74,31 @@ public final class DanglingReference implements LintRule {
         } else if (isReadable
             && reporter.hasAll(reference.kind())
             && !made.contains(reference.name())
-            && misplaced.meantBy(reference).isEmpty()) {
+            && misplaced.intendedBy(reference).isEmpty()) {
           missing(workload, reference, reporter);
         }
       }
     }
     if (isReadable && reporter.hasAll("Service")) {
-      new BrokerNames(bundle, ObjectSources.mayMakePods(reporter)).check(reporter);
+      new BrokerNames(bundle, ObjectSources.mayCreatePods(reporter)).check(reporter);
     }
   }
 
   private static void missing(Workload workload, Reference reference, Reporter reporter) {
     ManifestModel bundle = reporter.bundle();
     boolean isElsewhere =
-        ALWAYS_THERE.getOrDefault(reference.kind(), Set.of()).contains(reference.name())
+        BUILT_IN_OBJECTS.getOrDefault(reference.kind(), Set.of()).contains(reference.name())
             || reference.use() == Reference.Use.STORAGE_CLASS
                 && hasVolumes(bundle.set(), reference.name())
             || bundle.context().secrets().contains(reference.name())
-            || bundle.context().isOurs() && isNamedInKafkaYaml(reference);
+            || bundle.context().isGenerated() && isNamedInKafkaYaml(reference);
     boolean isSaidBefore =
         reference.use() == Reference.Use.FILES && reference.key().isPresent();
     if (!isElsewhere && !isSaidBefore) {
       // If a host name under this Service is used, KK5016 reports it.
       boolean hasNoPeers = reference.use() == Reference.Use.PEERS && bundle.isOneNode();
       boolean isOfCluster = reference.use() == Reference.Use.STORAGE_CLASS
-          && new StorageClass(reference.name(), Optional.empty()).isOfCluster();
+          && new StorageClass(reference.name(), Optional.empty()).isLikelyPreinstalled();
       boolean isMisspelt = isMisspelt(reference, bundle);
       boolean mayLiveOutside =
           MAY_LIVE_OUTSIDE.contains(reference.kind()) && (!isMisspelt || isOfCluster);
@@ -124,7 +124,7 @@ public final class DanglingReference implements LintRule {
   private static void unusable(
       Workload workload, Reference reference, K8sObject object, Reporter reporter) {
     if (reference.kind().equals("Secret")) {
-      SecretNotBase64.firstFault(object)
+      SecretNotBase64.firstInvalidEntry(object)
           .ifPresent(fault -> reporter
               .at(
                   reference.place(),
@@ -159,7 +159,8 @@ public final class DanglingReference implements LintRule {
     List<String> names =
         bundle.set().ofKind(reference.kind()).stream().map(K8sObject::name).toList();
     return !reference.kind().equals("Secret")
-        && (bundle.context().isOurs() || NearestName.of(reference.name(), names).isPresent());
+        && (bundle.context().isGenerated()
+            || NearestName.of(reference.name(), names).isPresent());
   }
 
   /**

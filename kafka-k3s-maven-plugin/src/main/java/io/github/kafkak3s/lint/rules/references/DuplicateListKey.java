@@ -86,7 +86,7 @@ public final class DuplicateListKey implements LintRule {
             .help((what.equals("container") ? "rename or " : "") + "remove one of them")
             .related(other.place(), "the first one");
         if (ACCEPTED.contains(consequence)
-            && reporter.bundle().set().objects().stream().noneMatch(K8sObject::isOfFlux)) {
+            && reporter.bundle().set().objects().stream().noneMatch(K8sObject::usesFlux)) {
           report.latent();
         }
       }

@@ -16,7 +16,7 @@ public final class DuplicateObject implements LintRule {
   @Override
   public void check(ManifestModel bundle, Reporter reporter) {
     ManifestSet set = bundle.set();
-    boolean isBuilt = set.isBuilt();
+    boolean isBuilt = set.usesKustomize();
     Map<String, K8sObject> first = new HashMap<>();
     for (K8sObject object : set.objects()) {
       if (object.name().isEmpty()) {

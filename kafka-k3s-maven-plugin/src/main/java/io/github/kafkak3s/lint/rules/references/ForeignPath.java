@@ -71,7 +71,10 @@ record ForeignPath(Container container, Reporter reporter) {
             "%s does not exist in the image %s"
                 .formatted(Texts.shown(tool.name()), container.image().text()))
         .consequence("the command fails: command not found")
-        .help(tool.known().isEmpty() ? UnknownTool.WITHOUT_JAVA : "write " + tool.known());
+        .help(
+            tool.nameInImage().isEmpty()
+                ? UnknownTool.WITHOUT_JAVA
+                : "write " + tool.nameInImage());
   }
 
   private void report(Map.Entry<String, KafkaImage> owner, String path, Place place) {

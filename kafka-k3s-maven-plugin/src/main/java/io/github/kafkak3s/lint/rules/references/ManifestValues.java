@@ -49,7 +49,7 @@ final class ManifestValues {
     if (shape == Shape.QUANTITY) {
       return quantity(scalar.text());
     }
-    Optional<String> type = ScalarTypes.retyped(scalar);
+    Optional<String> type = ScalarTypes.implicitType(scalar);
     boolean isNumber = type.isPresent() && type.get().equals("a number");
     boolean isBoolean = type.isPresent() && type.get().equals("a boolean");
     return switch (shape) {

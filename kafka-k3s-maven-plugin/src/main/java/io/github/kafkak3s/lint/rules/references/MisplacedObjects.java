@@ -24,7 +24,7 @@ final class MisplacedObjects {
   }
 
   /** Returns the object in another namespace that a reference probably intends. */
-  Optional<K8sObject> meantBy(Reference reference) {
+  Optional<K8sObject> intendedBy(Reference reference) {
     if (found == null) {
       found = find();
     }

@@ -48,7 +48,7 @@ record MissingAgent(KafkaNode node, Reporter reporter) {
    * because they may extend a public image with any file.
    */
   private boolean isAbsent(String path) {
-    return !node.image().mayHoldJar(path)
+    return !node.image().mayContainJar(path)
         && PUBLIC.matcher(node.container().image().text()).lookingAt()
         && !MissingPath.mayBeProvided(node, path);
   }

@@ -26,7 +26,7 @@ import java.util.Set;
 /** KK1014: reports a nonexistent path in a command, script or property. */
 public final class MissingPath implements LintRule {
   /** System directories in which any image may have files. */
-  private static final List<String> OF_SYSTEM = List.of("""
+  private static final List<String> SYSTEM_DIRECTORIES = List.of("""
       /bin/ /sbin/ /lib /dev/ /proc/ /sys/ /home/ /root/ /var/ /mnt/ /bitnami/ /docker-entrypoint \
       """.split(" "));
 
@@ -44,33 +44,33 @@ public final class MissingPath implements LintRule {
   public void check(ManifestModel bundle, Reporter reporter) {
     for (KafkaNode node : bundle.nodes()) {
       for (Mount mount : node.container().mounts()) {
-        key(bundle, node, mount, reporter);
+        checkSubPathKey(bundle, node, mount, reporter);
       }
       Optional<String> config = node.start().configPath();
       if (config.isPresent()) {
-        mounted(node, config.get(), place(node, config.get()), reporter);
+        checkMountedFile(node, config.get(), place(node, config.get()), reporter);
       }
       if (node.index() == 0) {
         if (config.isPresent()) {
-          absent(node, config.get(), place(node, config.get()), reporter);
+          checkFileExists(node, config.get(), place(node, config.get()), reporter);
         }
         Optional<YamlScalar> program = ContainerScript.program(node.container().commandLine());
         if (program.isPresent()) {
-          absent(node, program.get().text(), program.get().place(), reporter);
+          checkFileExists(node, program.get().text(), program.get().place(), reporter);
         }
         for (String path : node.format().unwritten()) {
-          unwritten(node, path, reporter);
+          reportWrittenTooLate(node, path, reporter);
         }
-        node.format().missing().ifPresent(path -> missing(node, path, reporter));
+        node.format().missing().ifPresent(path -> reportMissingFormatConfig(node, path, reporter));
         for (YamlScalar word : node.container().commandLine()) {
           if (isPath(word.text())) {
-            mounted(node, word.text(), word.place(), reporter);
+            checkMountedFile(node, word.text(), word.place(), reporter);
           }
         }
       }
     }
     for (KafkaNode node : bundle.firstNodes()) {
-      node.container().mounts().forEach(mount -> bound(bundle, node, mount, reporter));
+      node.container().mounts().forEach(mount -> checkKomposeClaim(bundle, node, mount, reporter));
       new MissingStores(node, reporter).check();
       new MissingAgent(node, reporter).check();
       for (ContainerRun run : node.runs()) {
@@ -79,14 +79,15 @@ public final class MissingPath implements LintRule {
     }
     for (Workload workload : bundle.workloads()) {
       for (Container container : workload.allContainers()) {
-        container.mounts().forEach(mount -> BelowFile.check(workload, mount, reporter));
+        container.mounts().forEach(mount -> SubPathOfFile.check(workload, mount, reporter));
         new ForeignPath(container, reporter).check();
       }
     }
   }
 
   /** Reports a {@code subPath} that is not a key of its ConfigMap. */
-  private static void key(ManifestModel bundle, KafkaNode node, Mount mount, Reporter reporter) {
+  private static void checkSubPathKey(
+      ManifestModel bundle, KafkaNode node, Mount mount, Reporter reporter) {
     Optional<YamlMap> volume = node.workload().volume(mount.volume());
     if (mount.subPath().isEmpty() || volume.isEmpty()) {
       return;
@@ -113,7 +114,8 @@ public final class MissingPath implements LintRule {
    * Reports a PVC that kompose generated from a bind mount (named {@code <service>-claim<number>}).
    * Such a PVC starts empty, so it is only suitable for Kafka's data.
    */
-  private static void bound(ManifestModel bundle, KafkaNode node, Mount mount, Reporter reporter) {
+  private static void checkKomposeClaim(
+      ManifestModel bundle, KafkaNode node, Mount mount, Reporter reporter) {
     String claim = node.workload()
         .volume(mount.volume())
         .map(volume -> volume.textAt("persistentVolumeClaim", "claimName"))
@@ -124,7 +126,7 @@ public final class MissingPath implements LintRule {
             .find("PersistentVolumeClaim", node.namespace(), claim)
             .filter(object -> claim.equals(object.labels().get("io.kompose.service")))
             .isPresent();
-    if (isOfBindMount && !node.isForRecords(mount)) {
+    if (isOfBindMount && !node.isDataMount(mount)) {
       reporter
           .at(
               mount.place(),
@@ -140,8 +142,8 @@ public final class MissingPath implements LintRule {
    * Reports a config file that the script writes only after {@code kafka-storage format} has read
    * it.
    */
-  private static void unwritten(KafkaNode node, String path, Reporter reporter) {
-    if (node.container().image().kafka().mayHold(path)) {
+  private static void reportWrittenTooLate(KafkaNode node, String path, Reporter reporter) {
+    if (node.container().image().kafka().mayContain(path)) {
       return;
     }
     reporter
@@ -155,7 +157,7 @@ public final class MissingPath implements LintRule {
   }
 
   /** Reports a missing config file that only {@code kafka-storage format} reads. */
-  private static void missing(KafkaNode node, String path, Reporter reporter) {
+  private static void reportMissingFormatConfig(KafkaNode node, String path, Reporter reporter) {
     Container container = node.format().container().orElseThrow();
     boolean isInit = node.workload().initContainers().contains(container);
     String hint = NearestName.hint(path, paths(node));
@@ -173,11 +175,11 @@ public final class MissingPath implements LintRule {
   }
 
   /** Reports a file that neither a mount nor a script nor a supported image provides. */
-  private static void absent(KafkaNode node, String path, Place place, Reporter reporter) {
+  private static void checkFileExists(KafkaNode node, String path, Place place, Reporter reporter) {
     if (!node.image().isKnown()
         || !isPath(path)
-        || isOfSystem(path)
-        || node.container().image().kafka().mayHold(path)
+        || isSystemPath(path)
+        || node.container().image().kafka().mayContain(path)
         || mayBeProvided(node, path)) {
       return;
     }
@@ -193,8 +195,8 @@ public final class MissingPath implements LintRule {
   }
 
   /** Returns whether a path is in a system directory, where any image may have files. */
-  private static boolean isOfSystem(String path) {
-    return path.indexOf('/', 1) < 0 || OF_SYSTEM.stream().anyMatch(path::startsWith);
+  private static boolean isSystemPath(String path) {
+    return path.indexOf('/', 1) < 0 || SYSTEM_DIRECTORIES.stream().anyMatch(path::startsWith);
   }
 
   /**
@@ -256,7 +258,8 @@ public final class MissingPath implements LintRule {
   }
 
   /** Reports a path under a mounted ConfigMap or Secret that has no matching key. */
-  private static void mounted(KafkaNode node, String path, Place place, Reporter reporter) {
+  private static void checkMountedFile(
+      KafkaNode node, String path, Place place, Reporter reporter) {
     Optional<Mount> mount = node.container().mountOf(path);
     if (mount.isEmpty() || mount.get().path().equals(path) || !isKnown(node, mount.get(), path)) {
       return;

@@ -25,11 +25,11 @@ record MissingStores(KafkaNode node, Reporter reporter) {
       "security.providers");
 
   /** Matches the JVM and operating system trust stores, which the images do contain. */
-  private static final Pattern OF_SYSTEM = Pattern.compile(
+  private static final Pattern SYSTEM_TRUST_STORE = Pattern.compile(
       ".*cacerts|/etc/(?:ssl|pki)/(?:.*ca-(?:certificates|bundle)[.a-z]*|cert\\.pem)");
 
   void check() {
-    if (!node.image().takesEveryVariable()) {
+    if (!node.image().mapsAllKafkaVariables()) {
       return;
     }
     for (NodeListener listener : node.listeners()) {
@@ -43,7 +43,7 @@ record MissingStores(KafkaNode node, Reporter reporter) {
               node.declared().firstExplicit(List.of(listener.option(option), option));
           String path = setting.flatMap(NodeOption::value).map(String::trim).orElse("");
           if (path.startsWith("/")
-              && !OF_SYSTEM.matcher(path).matches()
+              && !SYSTEM_TRUST_STORE.matcher(path).matches()
               && !MissingPath.mayBeProvided(node, path)) {
             report(listener, setting.get(), path);
             return;

@@ -25,7 +25,7 @@ public final class NamespaceMismatch implements LintRule {
     MisplacedObjects misplaced = new MisplacedObjects(bundle);
     for (Workload workload : bundle.kafkaWorkloads()) {
       if (!workload.object().namespace().isEmpty()) {
-        check(bundle, workload, parts(bundle, workload, misplaced), reporter);
+        check(bundle, workload, relatedObjects(bundle, workload, misplaced), reporter);
       }
     }
   }
@@ -85,7 +85,7 @@ public final class NamespaceMismatch implements LintRule {
   }
 
   /** Returns the objects that a workload refers to or that select its pods, in any namespace. */
-  private static Set<K8sObject> parts(
+  private static Set<K8sObject> relatedObjects(
       ManifestModel bundle, Workload workload, MisplacedObjects misplaced) {
     Set<K8sObject> parts = new LinkedHashSet<>();
     String own = workload.object().namespace();
@@ -94,7 +94,7 @@ public final class NamespaceMismatch implements LintRule {
         bundle
             .set()
             .find(reference.kind(), own, reference.name())
-            .or(() -> misplaced.meantBy(reference))
+            .or(() -> misplaced.intendedBy(reference))
             .ifPresent(parts::add);
       }
     }
@@ -104,7 +104,7 @@ public final class NamespaceMismatch implements LintRule {
         if (!selector.isEmpty()
             && workload.isSelectedBy(selector)
             && (K8sObject.maybeSameNamespace(object.namespace(), own)
-                || !isMet(bundle, object, selector))) {
+                || !matchesInOwnNamespace(bundle, object, selector))) {
           parts.add(object);
         }
       }
@@ -113,7 +113,8 @@ public final class NamespaceMismatch implements LintRule {
   }
 
   /** Returns whether an object's selector matches pods in the object's own namespace. */
-  private static boolean isMet(ManifestModel bundle, K8sObject object, Selector selector) {
+  private static boolean matchesInOwnNamespace(
+      ManifestModel bundle, K8sObject object, Selector selector) {
     return bundle.workloads().stream()
         .filter(each -> K8sObject.maybeSameNamespace(each.object().namespace(), object.namespace()))
         .anyMatch(each -> each.isSelectedBy(selector));

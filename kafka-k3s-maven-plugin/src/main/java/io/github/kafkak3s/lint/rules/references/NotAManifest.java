@@ -22,7 +22,7 @@ public final class NotAManifest implements LintRule {
     ManifestSet set = bundle.set();
     for (YamlNode stray : set.otherDocuments()) {
       boolean isApplied = set.kustomizations().isEmpty() || isListed(set, stray.file());
-      if (isApplied && !isOfChart(stray) && !EncryptedDocument.is(stray)) {
+      if (isApplied && !isHelmChartFile(stray) && !EncryptedDocument.is(stray)) {
         String absent = absent(stray);
         // The directory may also hold other programs' YAML files, which kubectl apply may never be
         // given.
@@ -47,7 +47,7 @@ public final class NotAManifest implements LintRule {
   }
 
   /** Returns whether a document is a Helm values file or Chart.yaml, judging by its file name. */
-  static boolean isOfChart(YamlNode stray) {
+  static boolean isHelmChartFile(YamlNode stray) {
     String file = stray.file().substring(stray.file().lastIndexOf('/') + 1);
     return file.startsWith("values") || file.endsWith("values.yaml") || file.equals("Chart.yaml");
   }
@@ -55,6 +55,6 @@ public final class NotAManifest implements LintRule {
   private static boolean isListed(ManifestSet set, String file) {
     return set.kustomizations().stream()
         .map(each -> KustomizeFiles.of(FileNames.directory(each.file()), each.node()))
-        .anyMatch(files -> files.taken().contains(file));
+        .anyMatch(files -> files.included().contains(file));
   }
 }

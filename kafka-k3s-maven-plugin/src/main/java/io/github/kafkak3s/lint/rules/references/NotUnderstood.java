@@ -35,7 +35,7 @@ public final class NotUnderstood implements LintRule {
     Map<String, Map<String, K8sObject>> unseen = new LinkedHashMap<>();
     Set<Place> reported = new HashSet<>();
     for (K8sObject object : bundle.set().objects()) {
-      if (makesUnseen(object)) {
+      if (mayCreateUncheckedPods(object)) {
         reported.add(object.place());
         unseen
             .computeIfAbsent(object.group(), group -> new LinkedHashMap<>())
@@ -55,7 +55,7 @@ public final class NotUnderstood implements LintRule {
     }
     unseen.forEach((group, kinds) -> resources(group, kinds, reporter));
     for (YamlNode stray : bundle.set().otherDocuments()) {
-      if (NotAManifest.isOfChart(stray)) {
+      if (NotAManifest.isHelmChartFile(stray)) {
         reporter
             .at(stray.place(), "values of a Helm chart, not a manifest")
             .consequence("the output of the chart is not checked")
@@ -108,7 +108,7 @@ public final class NotUnderstood implements LintRule {
       }
     }
     List<K8sObject> lost = bundle.set().kustomized().unmatchedPatches().stream()
-        .filter(patch -> patch.node().at("spec", "template") != null && namesKafka(patch.node()))
+        .filter(patch -> patch.node().at("spec", "template") != null && mentionsKafka(patch.node()))
         .toList();
     for (Unresolved absent : bundle.set().kustomized().external().keySet()) {
       if ((!lost.isEmpty() || absent.what().contains(KAFKA)) && reported.add(absent.place())) {
@@ -129,7 +129,7 @@ public final class NotUnderstood implements LintRule {
         .help(RENDER);
   }
 
-  private static boolean namesKafka(YamlNode node) {
+  private static boolean mentionsKafka(YamlNode node) {
     return node.scalarsAt().stream().anyMatch(text -> text.text().contains(KAFKA));
   }
 
@@ -142,7 +142,7 @@ public final class NotUnderstood implements LintRule {
     }
   }
 
-  private static boolean makesUnseen(K8sObject object) {
+  private static boolean mayCreateUncheckedPods(K8sObject object) {
     String group = object.group();
     return !ApiGroups.isBuiltIn(group)
         && !ApiGroups.makesNoPods(group)

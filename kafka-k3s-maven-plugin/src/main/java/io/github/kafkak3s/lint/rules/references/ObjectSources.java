@@ -17,7 +17,7 @@ final class ObjectSources {
    * strings in custom resources (such as SealedSecret, ExternalSecret and Certificate), plus the
    * names of replicated objects and of generated objects with unknown content.
    */
-  static Set<String> texts(ManifestModel bundle) {
+  static Set<String> possibleNames(ManifestModel bundle) {
     Set<String> texts = new HashSet<>();
     for (K8sObject object : bundle.set().objects()) {
       if (!ApiGroups.isBuiltIn(object.group())) {
@@ -33,7 +33,7 @@ final class ObjectSources {
   }
 
   /** Returns whether the cluster may have pods that the bundle does not define. */
-  static boolean mayMakePods(Reporter reporter) {
+  static boolean mayCreatePods(Reporter reporter) {
     for (K8sObject object : reporter.bundle().set().objects()) {
       String group = object.group();
       // ScaledJob is the only KEDA kind that creates pods.

@@ -29,7 +29,7 @@ public final class OpenPorts {
   /**
    * The metrics and health ports of the sidecars that Istio and Linkerd may inject into any pod.
    */
-  private static final List<Integer> OF_MESHES = List.of(4191, 15020, 15021, 15090);
+  private static final List<Integer> SERVICE_MESH_PORTS = List.of(4191, 15020, 15021, 15090);
 
   private OpenPorts() {}
 
@@ -61,7 +61,7 @@ public final class OpenPorts {
   public static boolean neverOpens(KafkaNode node, int port) {
     if (!node.declared().complete()
         || !node.environment().complete()
-        || OF_MESHES.contains(port)
+        || SERVICE_MESH_PORTS.contains(port)
         || node.listeners().isEmpty()
         || node.listeners().stream().map(each -> each.bind().port()).distinct().count()
             < node.listeners().size()

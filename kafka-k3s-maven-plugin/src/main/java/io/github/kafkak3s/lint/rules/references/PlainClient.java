@@ -22,7 +22,7 @@ final class PlainClient {
   /**
    * Returns whether a workload runs one of the known client images without any security settings.
    */
-  static boolean is(Workload workload) {
+  static boolean isUnsecured(Workload workload) {
     if (workload.containers().size() != 1) {
       return false;
     }

@@ -50,18 +50,28 @@ public final class PortMismatch implements LintRule {
       if (bundle.nodesOf(workload).isEmpty()) {
         K8sObject object = workload.object();
         for (BrokerAddress address : BrokerAddress.anyOf(workload)) {
-          if (isWithout(object, object.namespace(), address, reporter)) {
+          if (reportIfServiceLacksPort(object, object.namespace(), address, reporter)) {
             break;
           }
         }
         List<BrokerAddress> servers = BrokerAddress.of(bundle, workload);
         bootstrapServers(
-            bundle, object, object.namespace(), servers, PlainClient.is(workload), reporter);
+            bundle,
+            object,
+            object.namespace(),
+            servers,
+            PlainClient.isUnsecured(workload),
+            reporter);
       }
     }
     for (K8sObject scaler : bundle.set().ofKind("ScaledObject")) {
       bootstrapServers(
-          bundle, scaler, BrokerNames.OF_KEDA, BrokerAddress.ofTriggers(scaler), false, reporter);
+          bundle,
+          scaler,
+          BrokerNames.KEDA_NAMESPACE,
+          BrokerAddress.ofTriggers(scaler),
+          false,
+          reporter);
     }
     for (NetworkPolicy policy : bundle.policies()) {
       // A policy with an empty selector also applies to pods outside the bundle.
@@ -75,7 +85,7 @@ public final class PortMismatch implements LintRule {
     List<Workload> workloads =
         bundle.workloads().stream().filter(service::selects).toList();
     for (Service.Port port : service.ports()) {
-      toControllers(bundle, service, port, reporter);
+      checkForwardsToController(bundle, service, port, reporter);
       if (!port.target().isEmpty() && isClosed(bundle, workloads, port.target())) {
         Reporter.FindingBuilder report = report(
             port.node().placeOf("targetPort"),
@@ -95,7 +105,7 @@ public final class PortMismatch implements LintRule {
   }
 
   /** Reports a Service that forwards a client listener's port to the controller listener. */
-  private static void toControllers(
+  private static void checkForwardsToController(
       ManifestModel bundle, Service service, Service.Port port, Reporter reporter) {
     for (KafkaNode node : bundle.firstNodes()) {
       if (!node.isSelectedBy(service)) {
@@ -139,7 +149,7 @@ public final class PortMismatch implements LintRule {
       List<KafkaNode> closed = new ArrayList<>();
       boolean isKnown = true;
       for (BrokerAddress address : list) {
-        if (isWithout(client, namespace, address, reporter)) {
+        if (reportIfServiceLacksPort(client, namespace, address, reporter)) {
           return;
         }
         ResolvedHost host = bundle.dns().resolve(address.host(), namespace);
@@ -191,7 +201,7 @@ public final class PortMismatch implements LintRule {
     Optional<KafkaNode> closed = Optional.empty();
     if (host.pod().isPresent() || host.service().filter(Service::isHeadless).isPresent()) {
       for (Workload workload : bundle.workloads()) {
-        if (host.resolves() && host.means(workload)) {
+        if (host.resolves() && host.refersTo(workload)) {
           List<KafkaNode> nodes = bundle.nodesOf(workload);
           if (!OpenPorts.neverOpens(nodes, port)) {
             return Optional.empty();
@@ -211,12 +221,12 @@ public final class PortMismatch implements LintRule {
    * Reports a client that connects to a port that the brokers' Service does not have. Returns
    * whether a finding was reported.
    */
-  private static boolean isWithout(
+  private static boolean reportIfServiceLacksPort(
       K8sObject client, String namespace, BrokerAddress address, Reporter reporter) {
     ManifestModel bundle = reporter.bundle();
     ResolvedHost host = bundle.dns().resolve(address.host(), namespace);
     Optional<Service> service = host.isServed(address.port())
-            || bundle.firstNodes().stream().noneMatch(node -> host.means(node.workload()))
+            || bundle.firstNodes().stream().noneMatch(node -> host.refersTo(node.workload()))
         ? Optional.empty()
         : host.service();
     if (service.isPresent()) {

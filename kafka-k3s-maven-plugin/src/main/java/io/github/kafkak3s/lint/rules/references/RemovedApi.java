@@ -42,7 +42,7 @@ public final class RemovedApi implements LintRule {
   }
 
   private static void otherVersion(K8sObject object, String version, Reporter reporter) {
-    Optional<ApiKinds.Served> served = ApiKinds.meant(object.group(), object.kind());
+    Optional<ApiKinds.Served> served = ApiKinds.suggest(object.group(), object.kind());
     if (served.isPresent()) {
       boolean isKind = served.get().kind().equals(object.kind());
       reporter

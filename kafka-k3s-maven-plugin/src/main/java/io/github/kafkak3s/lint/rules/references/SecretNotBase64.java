@@ -32,7 +32,7 @@ public final class SecretNotBase64 implements LintRule {
   }
 
   /** Returns the first entry that makes the API server reject a Secret. */
-  static Optional<YamlMap.Entry> firstFault(K8sObject secret) {
+  static Optional<YamlMap.Entry> firstInvalidEntry(K8sObject secret) {
     return checked(secret).stream().filter(entry -> fault(entry).isPresent()).findFirst();
   }
 

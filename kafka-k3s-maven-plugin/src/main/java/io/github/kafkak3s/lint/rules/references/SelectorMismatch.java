@@ -35,25 +35,25 @@ public final class SelectorMismatch implements LintRule {
   @Override
   public void check(ManifestModel bundle, Reporter reporter) {
     for (Workload workload : bundle.workloads()) {
-      own(workload, reporter);
+      checkWorkloadSelector(workload, reporter);
     }
-    if (!ObjectSources.mayMakePods(reporter)) {
+    if (!ObjectSources.mayCreatePods(reporter)) {
       for (Service service : bundle.services()) {
-        outer(service.object(), service.selector(), reporter);
+        checkSelectsPods(service.object(), service.selector(), reporter);
       }
       for (DisruptionBudget budget : bundle.budgets()) {
-        outer(budget.object(), budget.selector(), reporter);
+        checkSelectsPods(budget.object(), budget.selector(), reporter);
       }
       for (NetworkPolicy policy : bundle.policies()) {
-        outer(policy.object(), policy.selector(), reporter);
+        checkSelectsPods(policy.object(), policy.selector(), reporter);
       }
     }
     for (Service service : bundle.services()) {
-      mixed(bundle, service, reporter);
+      checkSelectsControllers(bundle, service, reporter);
     }
   }
 
-  private static void own(Workload workload, Reporter reporter) {
+  private static void checkWorkloadSelector(Workload workload, Reporter reporter) {
     if (!SELECTING.contains(workload.object().kind())) {
       return;
     }
@@ -72,13 +72,13 @@ public final class SelectorMismatch implements LintRule {
     }
   }
 
-  private static void outer(K8sObject object, Selector selector, Reporter reporter) {
+  private static void checkSelectsPods(K8sObject object, Selector selector, Reporter reporter) {
     ManifestModel bundle = reporter.bundle();
     if (selector.isEmpty()
         || bundle.workloads().stream().anyMatch(each -> each.isSelectedBy(selector))) {
       return;
     }
-    Optional<Workload> near = near(bundle, object, selector);
+    Optional<Workload> near = intendedWorkload(bundle, object, selector);
     if (near.isPresent()) {
       Workload workload = near.get();
       Reporter.FindingBuilder report = reporter
@@ -102,7 +102,7 @@ public final class SelectorMismatch implements LintRule {
    * Returns the workload that a misspelled selector was probably meant to match, or empty if no
    * workload is similar.
    */
-  private static Optional<Workload> near(
+  private static Optional<Workload> intendedWorkload(
       ManifestModel bundle, K8sObject object, Selector selector) {
     List<Workload> inReach = bundle.workloads().stream()
         .filter(each -> K8sObject.maybeSameNamespace(each.object().namespace(), object.namespace()))
@@ -151,7 +151,8 @@ public final class SelectorMismatch implements LintRule {
    * Reports a client Service that also selects controllers. Headless Services are exempt, because
    * they are meant to select every node.
    */
-  private static void mixed(ManifestModel bundle, Service service, Reporter reporter) {
+  private static void checkSelectsControllers(
+      ManifestModel bundle, Service service, Reporter reporter) {
     if (service.isHeadless() || service.selector().isEmpty()) {
       return;
     }

@@ -20,7 +20,7 @@ public final class UnknownManifestField implements LintRule {
         for (YamlMap.Entry entry : value.node().entriesAt()) {
           if (type.shape() == Shape.OBJECT
               && type.field(entry.name()) == null
-              && !isOfSops(entry, object)) {
+              && !isSopsMetadata(entry, object)) {
             report(entry, type, object, reporter);
           }
         }
@@ -32,7 +32,7 @@ public final class UnknownManifestField implements LintRule {
    * Returns whether an entry is the top-level {@code sops} metadata, which is removed on
    * decryption.
    */
-  private static boolean isOfSops(YamlMap.Entry entry, K8sObject object) {
+  private static boolean isSopsMetadata(YamlMap.Entry entry, K8sObject object) {
     return entry.name().equals("sops") && object.node().at("sops") == entry.value();
   }
 

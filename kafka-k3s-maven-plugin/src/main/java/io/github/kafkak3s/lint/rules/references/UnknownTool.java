@@ -24,12 +24,12 @@ import java.util.regex.Pattern;
  * @param known the tool's name in the image, or an empty string if the image has no Kafka tools
  * @param place the source location of the call
  */
-record UnknownTool(String name, String known, Place place) {
+record UnknownTool(String name, String nameInImage, Place place) {
   static final String WITHOUT_JAVA =
       "use apache/kafka for it: this image has neither Java nor Kafka's scripts";
 
   /** Matches a script that sets {@code PATH} or falls back to another tool name. */
-  private static final Pattern OTHERWISE = Pattern.compile("PATH=|\\|\\|[^\n]*kafka-");
+  private static final Pattern PATH_OR_FALLBACK = Pattern.compile("PATH=|\\|\\|[^\n]*kafka-");
 
   /**
    * Returns the first call to an unknown tool in a container's command, probes or lifecycle hooks.
@@ -59,7 +59,7 @@ record UnknownTool(String name, String known, Place place) {
 
   /** Returns the first call to an unknown tool in a script. */
   static Optional<UnknownTool> of(Container container, String script, List<Command> commands) {
-    if (!isKnown(container) || OTHERWISE.matcher(script).find()) {
+    if (!isKnown(container) || PATH_OR_FALLBACK.matcher(script).find()) {
       return Optional.empty();
     }
     KafkaImage image = container.image().kafka();

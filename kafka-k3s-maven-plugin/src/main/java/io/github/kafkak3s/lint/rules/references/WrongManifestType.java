@@ -26,8 +26,8 @@ public final class WrongManifestType implements LintRule {
           report(value.node(), fault.get(), object, reporter);
         }
       }
-      DemandedValues.SyntaxFaults faults = (node, fault) -> report(node, fault, object, reporter);
-      new DemandedValues(object, faults, (place, fault, help) -> {}).check(values);
+      FieldValidator.SyntaxFaults faults = (node, fault) -> report(node, fault, object, reporter);
+      new FieldValidator(object, faults, (place, fault, help) -> {}).check(values);
     }
   }
 

@@ -24,7 +24,7 @@ public final class InternalTopicMinIsr implements ClusterRule {
         boolean isOffsets = counts.minIsr().name().equals(ReplicaCounts.MIN_ISR);
         boolean isChecked =
             counts.isWritten() && counts.replicas() <= brokers && (!isOffsets || hasSlack);
-        if (isChecked && stalls(counts)) {
+        if (isChecked && hasNoSpareReplica(counts)) {
           report(reporter, counts, isOffsets, cluster.brokers().size());
         }
       }
@@ -35,7 +35,7 @@ public final class InternalTopicMinIsr implements ClusterRule {
    * Returns whether the minimum ISR leaves no replica to spare. A single replica with Kafka's
    * default minimum of 2 is accepted, because Kafka caps the minimum.
    */
-  private static boolean stalls(ReplicaCounts counts) {
+  private static boolean hasNoSpareReplica(ReplicaCounts counts) {
     return counts.replicas() > 1
         ? counts.minInSync() >= counts.replicas()
         : counts.minInSync() > 1 && counts.minIsr().isWritten();

@@ -64,7 +64,8 @@ public final class NoWriteSlack implements LintRule {
    * unknown or their defaults differ.
    */
   private static Optional<ReplicaCounts> inherited(TopicCall call, ManifestModel bundle) {
-    if (bundle.clusters().size() != 1 || call.isElsewhere(bundle.clusters().get(0), bundle)) {
+    if (bundle.clusters().size() != 1
+        || call.targetsOtherCluster(bundle.clusters().get(0), bundle)) {
       return Optional.empty();
     }
     Optional<ReplicaCounts> all = Optional.empty();

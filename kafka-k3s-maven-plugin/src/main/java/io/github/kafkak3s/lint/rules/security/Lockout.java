@@ -36,7 +36,7 @@ public final class Lockout implements LintRule {
     Optional<NodeOption> authorizer = node.declared().explicit(Authorizer.CLASS);
     if (authorizer.isPresent()
         && authorizer.get().value().orElse("").trim().equals(STANDARD)
-        && isClosed(node)) {
+        && deniesByDefault(node)) {
       for (PeerListener peer : PeerListener.of(node)) {
         // A single broker has no followers, but registers with its controller.
         if (peer.listener().isController()) {
@@ -50,7 +50,7 @@ public final class Lockout implements LintRule {
     }
   }
 
-  private static boolean isClosed(KafkaNode node) {
+  private static boolean deniesByDefault(KafkaNode node) {
     return !node.isZooKeeper()
         && node.declared().lacks("principal.builder.class")
         && (node.declared().lacks(Authorizer.EVERYONE)

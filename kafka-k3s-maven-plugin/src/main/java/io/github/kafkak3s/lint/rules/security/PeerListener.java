@@ -52,7 +52,7 @@ record PeerListener(KafkaNode node, NodeListener listener) {
    * Kerberos, an unknown file or a certificate outside the bundle.
    */
   Optional<String> principal(ManifestModel bundle) {
-    if (listener.protocol().isPresent() && !listener.isSasl() && !asksForCertificates()) {
+    if (listener.protocol().isPresent() && !listener.isSasl() && !requestsClientCertificates()) {
       return Optional.of(Authorizer.ANONYMOUS);
     }
     return listener.isSasl()
@@ -62,7 +62,7 @@ record PeerListener(KafkaNode node, NodeListener listener) {
             .flatMap(login -> login.modules(listener).stream().findFirst())
             .flatMap(Module::username)
             .map(name -> Authorizer.USER + name)
-        : certified(bundle);
+        : certificatePrincipal(bundle);
   }
 
   /**
@@ -73,7 +73,7 @@ record PeerListener(KafkaNode node, NodeListener listener) {
     String rules = "ssl.principal.mapping.rules";
     return listener.isEncrypted()
         && !listener.isSasl()
-        && asksForCertificates()
+        && requestsClientCertificates()
         && node.declared().lacks(rules)
         && node.declared().lacks(listener.option(rules));
   }
@@ -82,13 +82,13 @@ record PeerListener(KafkaNode node, NodeListener listener) {
    * Returns the principal that this listener derives from the node's certificates, if they all map
    * to the same name.
    */
-  private Optional<String> certified(ManifestModel bundle) {
+  private Optional<String> certificatePrincipal(ManifestModel bundle) {
     Optional<PrincipalRules> rules = node.declared()
         .ofListener(listener.name(), "ssl.principal.mapping.rules")
         .flatMap(NodeOption::value)
         .map(PrincipalRules::new);
     Set<Optional<String>> names = new HashSet<>();
-    for (K8sObject certificate : NodeCertificates.ofKeys(bundle, node)) {
+    for (K8sObject certificate : NodeCertificates.usedAsKeyStore(bundle, node)) {
       names.add(NodeCertificates.subject(certificate)
           .flatMap(subject -> rules.flatMap(each -> each.name(subject)))
           .filter(name -> name.chars().noneMatch(c -> "\0${<@".indexOf(c) >= 0)));
@@ -98,7 +98,7 @@ record PeerListener(KafkaNode node, NodeListener listener) {
         : Optional.empty();
   }
 
-  private boolean asksForCertificates() {
+  private boolean requestsClientCertificates() {
     return listener.clientCertificate() != ClientCertificate.NONE;
   }
 }

@@ -47,7 +47,7 @@ public final class PlaintextEverywhere implements ClusterRule {
       }
     }
     Place place = node.declared().withDefaults("listeners").orElseThrow().givenAt();
-    if (access.isEmpty() && bundle.context().isOurs()) {
+    if (access.isEmpty() && bundle.context().isGenerated()) {
       // In a generated bundle without external access, this is a legitimate choice and only an
       // info.
       reporter

@@ -172,14 +172,14 @@ final class PodSecurity {
   /** Checks a container's user and seccomp settings. Container fields override pod fields. */
   private void user(YamlNode context, Consumer<String> own) {
     if (!hasUserNamespace()) {
-      if (!either(context, "runAsNonRoot").equals("true")) {
+      if (!containerOrPodValue(context, "runAsNonRoot").equals("true")) {
         own.accept("runAsNonRoot is not true");
       }
       if (context.textAt("runAsUser").equals("0")) {
         own.accept("runAsUser is 0");
       }
     }
-    if (either(context, "seccompProfile", "type").isEmpty()) {
+    if (containerOrPodValue(context, "seccompProfile", "type").isEmpty()) {
       own.accept("no seccompProfile");
     }
   }
@@ -220,7 +220,7 @@ final class PodSecurity {
     return version >= USER_NAMESPACES && workload.podSpec().textAt("hostUsers").equals("false");
   }
 
-  private String either(YamlNode own, String... path) {
+  private String containerOrPodValue(YamlNode own, String... path) {
     String text = own.textAt(path);
     return text.isEmpty() ? context(workload.podSpec()).textAt(path) : text;
   }

@@ -21,7 +21,7 @@ import java.util.Set;
  */
 public final class ScramOnController implements LintRule {
   /** The flags of {@code kafka-storage format} that take a value. */
-  private static final Set<String> VALUED =
+  private static final Set<String> FLAGS_WITH_VALUE =
       Set.of("-t", "--cluster-id", "-c", "--config", "-f", "--feature", "-r", "--release-version");
 
   @Override
@@ -113,7 +113,7 @@ public final class ScramOnController implements LintRule {
    */
   private static boolean lacksCredentials(KafkaImage image, FormatCommand format) {
     return switch (format.by()) {
-      case IMAGE -> image.takesEveryVariable();
+      case IMAGE -> image.mapsAllKafkaVariables();
       case SCRIPT -> lacksFlag(format.arguments());
       case NOTHING, UNKNOWN -> false;
     };
@@ -126,7 +126,7 @@ public final class ScramOnController implements LintRule {
       if (mayBeFlag || word.startsWith("--add-scram") || word.startsWith("-S")) {
         return false;
       }
-      isValue = VALUED.contains(word);
+      isValue = FLAGS_WITH_VALUE.contains(word);
     }
     return !arguments.isEmpty();
   }

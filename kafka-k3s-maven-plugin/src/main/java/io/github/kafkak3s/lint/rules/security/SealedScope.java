@@ -32,11 +32,11 @@ public final class SealedScope implements LintRule {
             || !reference.kind().equals("Secret")
             || reference.isOptional()
             || bundle.context().secrets().contains(reference.name())
-            || sources.stream().anyMatch(source -> source.makes(namespace, reference.name()));
+            || sources.stream().anyMatch(source -> source.produces(namespace, reference.name()));
         if (!isElsewhere) {
           sources.stream()
               .filter(source -> !source.object().is("Secret"))
-              .forEach(source -> needed(workload, reference, source, reporter));
+              .forEach(source -> checkNearMatch(workload, reference, source, reporter));
         }
       }
     }
@@ -78,7 +78,7 @@ public final class SealedScope implements LintRule {
    * Reports a resource whose Secret would satisfy an unresolved reference, except for its namespace
    * or target name.
    */
-  private static void needed(
+  private static void checkNearMatch(
       Workload workload, Reference reference, SecretSource source, Reporter reporter) {
     String namespace = workload.object().namespace();
     boolean isElsewhere = source.name().equals(reference.name());

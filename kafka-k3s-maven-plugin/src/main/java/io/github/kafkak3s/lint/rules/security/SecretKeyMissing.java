@@ -47,7 +47,7 @@ public final class SecretKeyMissing implements LintRule {
       for (NodeOption fact : node.declared().all()) {
         for (String path :
             fact.isWritten() ? NamedFiles.of(node.declared(), fact) : List.<String>of()) {
-          needed(node, path, fact.name(), fact.givenAt())
+          keyAtPath(node, path, fact.name(), fact.givenAt())
               .flatMap(needed -> check(node.workload(), needed, sources, reporter))
               .ifPresent(report -> report
                   .about(fact.name())
@@ -55,7 +55,7 @@ public final class SecretKeyMissing implements LintRule {
         }
       }
       for (RequiredFile file : RequiredFile.of(node)) {
-        needed(node, file.path(), file.by().name(), file.by().valuePlace())
+        keyAtPath(node, file.path(), file.by().name(), file.by().valuePlace())
             .flatMap(needed -> check(node.workload(), needed, sources, reporter))
             .ifPresent(report -> report
                 .about(file.by().name())
@@ -76,7 +76,7 @@ public final class SecretKeyMissing implements LintRule {
   private static Optional<Reporter.FindingBuilder> check(
       Workload workload, KeyReference needed, List<SecretSource> sources, Reporter reporter) {
     List<SecretSource> found = sources.stream()
-        .filter(source -> source.makes(workload.object().namespace(), needed.secret()))
+        .filter(source -> source.produces(workload.object().namespace(), needed.secret()))
         .toList();
     Set<String> keys = new LinkedHashSet<>();
     found.forEach(source -> source.keys().ifPresent(keys::addAll));
@@ -103,7 +103,7 @@ public final class SecretKeyMissing implements LintRule {
    * Returns the Secret key that a file path refers to. Only non-optional Secret volumes without
    * {@code items} are considered.
    */
-  private static Optional<KeyReference> needed(
+  private static Optional<KeyReference> keyAtPath(
       KafkaNode node, String path, String by, Place place) {
     Optional<Mount> mount = node.container().mountOf(path);
     Optional<YamlMap> volume = mount.flatMap(each -> node.workload().volume(each.volume()));

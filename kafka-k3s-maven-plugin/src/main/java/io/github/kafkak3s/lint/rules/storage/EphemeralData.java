@@ -22,20 +22,20 @@ public final class EphemeralData implements ClusterRule {
   private static final String DATA = "/var/lib/kafka/data";
 
   /** The directory in which Bitnami's image keeps its data and looks for an existing cluster id. */
-  private static final String OF_BITNAMI = "/bitnami/kafka";
+  private static final String BITNAMI_DATA = "/bitnami/kafka";
 
   @Override
   public void check(KafkaCluster cluster, Reporter reporter) {
-    unknown(reporter, cluster);
+    checkCustomImages(reporter, cluster);
     for (KafkaNode broker : cluster.brokers()) {
       DeletedLogDirectory.of(broker)
-          .ifPresent(emptied -> emptied(broker, emptied, reporter)
+          .ifPresent(emptied -> reportDeletedDirectory(broker, emptied, reporter)
               .consequence("every restart of the pod deletes all replicas of this broker")
               .about(emptied.directory().path()));
       for (LogDirectory directory : broker.logDirectories()) {
         // A dedicated broker can restore its metadata log; KK6010 reports it.
         boolean holdsData = cluster.isSingle() || !LogDirOutsideVolume.isMetadata(directory);
-        if (holdsData && !directory.isOnLastingVolume()) {
+        if (holdsData && !directory.isOnPersistentVolume()) {
           report(reporter, cluster, broker, directory);
         }
       }
@@ -43,10 +43,10 @@ public final class EphemeralData implements ClusterRule {
   }
 
   /** Reports nodes with a custom image and unknown roles that have no persistent volume at all. */
-  private static void unknown(Reporter reporter, KafkaCluster cluster) {
-    for (KafkaNode node : cluster.others()) {
+  private static void checkCustomImages(Reporter reporter, KafkaCluster cluster) {
+    for (KafkaNode node : cluster.nodesWithUnknownRoles()) {
       if (!node.image().isKnown()
-          && BrokerDetector.lastingMounts(node.workload(), node.container()).isEmpty()) {
+          && BrokerDetector.persistentMounts(node.workload(), node.container()).isEmpty()) {
         for (LogDirectory directory : node.logDirectories()) {
           report(reporter, cluster, node, directory);
         }
@@ -57,7 +57,7 @@ public final class EphemeralData implements ClusterRule {
   /**
    * Reports a command that deletes a log directory on every start. The caller adds the consequence.
    */
-  public static Reporter.FindingBuilder emptied(
+  public static Reporter.FindingBuilder reportDeletedDirectory(
       KafkaNode node, DeletedLogDirectory emptied, Reporter reporter) {
     return reporter
         .at(
@@ -79,7 +79,7 @@ public final class EphemeralData implements ClusterRule {
     // An unknown image may keep its data on a PVC that is mounted read-only by mistake.
     boolean mayBeOnClaim = !directory.path().startsWith("/")
         && PersistentMount.of(broker).filter(claim -> claim.mount().readOnly()).isPresent();
-    onNoVolume(broker, directory, log, reporter)
+    reportNotPersistent(broker, directory, log, reporter)
         .severity(mayBeOnClaim || mayBeTemporary(cluster, broker) ? WARNING : ERROR)
         .consequence(
             isGoneWithPod
@@ -95,7 +95,7 @@ public final class EphemeralData implements ClusterRule {
    *
    * @param what the description of the directory in the message
    */
-  public static Reporter.FindingBuilder onNoVolume(
+  public static Reporter.FindingBuilder reportNotPersistent(
       KafkaNode node, LogDirectory directory, String what, Reporter reporter) {
     String volume = directory.kind() == Kind.EMPTY_DIR
         ? "an emptyDir"
@@ -115,43 +115,44 @@ public final class EphemeralData implements ClusterRule {
             "%s is mounted at %s, but Kafka writes to %s, which is on %s"
                 .formatted(name, path, directory.path(), volume))
         .help((claim.get().mount().readOnly() ? "remove readOnly from the mount, and " : "")
-            + (directory.path().startsWith(OF_BITNAMI + "/")
-                ? "mount %s at %s".formatted(name, OF_BITNAMI)
+            + (directory.path().startsWith(BITNAMI_DATA + "/")
+                ? "mount %s at %s".formatted(name, BITNAMI_DATA)
                 : "set %s to a subdirectory of %s".formatted(option(directory), path)))
         .related(claim.get().mount().place(), "the mount");
   }
 
   private static String help(KafkaNode node, LogDirectory directory) {
     if (directory.kind() == Kind.EMPTY_DIR) {
-      return "replace the emptyDir by " + aClaim(node);
+      return "replace the emptyDir by " + recommendedClaim(node);
     }
     if (node.image() == KafkaImage.BITNAMI) {
-      return "mount %s at %s".formatted(aClaim(node), OF_BITNAMI)
-          + (directory.path().startsWith(OF_BITNAMI + "/")
+      return "mount %s at %s".formatted(recommendedClaim(node), BITNAMI_DATA)
+          + (directory.path().startsWith(BITNAMI_DATA + "/")
               ? ""
-              : ", and set %s to %s/data".formatted(option(directory), OF_BITNAMI));
+              : ", and set %s to %s/data".formatted(option(directory), BITNAMI_DATA));
     }
     // Do not suggest log.dirs: setting any property in a variable discards all of the image's
     // defaults.
-    if (node.image().isOfApache()
+    if (node.image().isApache()
         && node.declared().all().stream().noneMatch(NodeOption::isWritten)) {
-      return "mount %s at %s, with subPath: logs".formatted(aClaim(node), directory.path());
+      return "mount %s at %s, with subPath: logs"
+          .formatted(recommendedClaim(node), directory.path());
     }
     return directory.path().startsWith("/")
         ? "mount %s at %s, and set %s to %s/logs"
-            .formatted(aClaim(node), DATA, option(directory), DATA)
-        : "mount %s where the image has log.dirs".formatted(aClaim(node));
+            .formatted(recommendedClaim(node), DATA, option(directory), DATA)
+        : "mount %s where the image has log.dirs".formatted(recommendedClaim(node));
   }
 
   private static String option(LogDirectory directory) {
-    return LogDirOutsideVolume.isMetadata(directory) ? directory.fact().name() : "log.dirs";
+    return LogDirOutsideVolume.isMetadata(directory) ? directory.option().name() : "log.dirs";
   }
 
   /**
    * Returns the kind of PVC to recommend. Only a bare Pod gets a plain PVC, because a Deployment
    * would start the new broker on the old broker's disk (KK2120).
    */
-  private static String aClaim(KafkaNode broker) {
+  private static String recommendedClaim(KafkaNode broker) {
     return broker.workload().object().is("Pod")
         ? "a persistentVolumeClaim"
         : "a claim of volumeClaimTemplates";

@@ -9,7 +9,7 @@ import io.github.kafkak3s.manifests.objects.Workload;
 public final class ImmutableClaim implements WorkloadRule {
   @Override
   public void check(Workload workload, Reporter reporter) {
-    if (reporter.bundle().context().isOurs()) {
+    if (reporter.bundle().context().isGenerated()) {
       return; // For generated bundles, KK9501 reports actual changes.
     }
     K8sObject object = workload.object();

@@ -18,7 +18,7 @@ public final class ImplicitStorageClass implements WorkloadRule {
   @Override
   public void check(Workload workload, Reporter reporter) {
     StorageClass implied = reporter.bundle().storageClass(Optional.empty());
-    if (!implied.name().equals(StorageClass.OF_K3S)) {
+    if (!implied.name().equals(StorageClass.K3S_DEFAULT)) {
       return;
     }
     K8sObject object = workload.object();

@@ -22,7 +22,7 @@ import java.util.regex.Pattern;
  */
 public final class LogDirIsVolumeRoot implements TemplateRule {
   /** Matches {@code lost+found}, written literally or as a glob. */
-  private static final Pattern FOUND = Pattern.compile("lost.?(?:found|[*])");
+  private static final Pattern LOST_AND_FOUND = Pattern.compile("lost.?(?:found|[*])");
 
   /** Matches commands that may read the names of the files to remove from a pipe. */
   private static final Pattern PIPED = Pattern.compile("xargs .*\\brm.*|(ba)?sh|rm.*<unknown>.*");
@@ -46,20 +46,24 @@ public final class LogDirIsVolumeRoot implements TemplateRule {
       ManifestSet set = reporter.bundle().set();
       StorageClass storageClass = StorageClass.of(set.objects(), directory.storageClass());
       // Trust only an explicit storage class, because the default differs between clusters.
-      boolean isEmpty = directory.storageClass().isPresent() && storageClass.isOpenDirectory()
-          || fsType(storageClass).equals("xfs")
-          || NetworkFilesystem.found(set, node, directory).isPresent();
-      if (directory.isOnClaim() && directory.isVolumeRoot() && !isEmpty && !isCleared(node)) {
+      boolean isEmpty =
+          directory.storageClass().isPresent() && storageClass.isWorldWritableDirectory()
+              || fsType(storageClass).equals("xfs")
+              || NetworkFilesystem.find(set, node, directory).isPresent();
+      if (directory.isOnClaim()
+          && directory.isVolumeRoot()
+          && !isEmpty
+          && !removesLostAndFound(node)) {
         // A non-CSI PersistentVolume in the bundle is usually a manually created directory.
         boolean isDisk = isDisk(storageClass)
             && directory.boundVolumes(set.objects(), node.podName()).stream()
                 .allMatch(each -> each.object().node().at("spec", "csi") != null);
         reporter
             .at(
-                directory.fact().keyPlace(),
+                directory.option().keyPlace(),
                 "the log directory %s is the root of a volume".formatted(directory.path()))
             .severity(isDisk ? Severity.ERROR : WARNING)
-            .impact(directory.isOfDefaultClass() ? Impact.IN_PRODUCTION : Impact.CANNOT_RUN)
+            .impact(directory.usesDefaultStorageClass() ? Impact.IN_PRODUCTION : Impact.CANNOT_RUN)
             .related(directory.volumePlace(), "the volume")
             .consequence("on a block device the directory contains lost+found, and Kafka exits: "
                 + "'lost+found' is not in the form of topic-partition")
@@ -90,7 +94,7 @@ public final class LogDirIsVolumeRoot implements TemplateRule {
   }
 
   /** Returns whether the pod may remove lost+found, as init containers often do. */
-  private static boolean isCleared(KafkaNode node) {
+  private static boolean removesLostAndFound(KafkaNode node) {
     for (ContainerRun run : node.runs()) {
       boolean isUnderstood = run.runs().stream().allMatch(ScriptRun::isUnderstood)
           && run.commands().stream()
@@ -112,6 +116,6 @@ public final class LogDirIsVolumeRoot implements TemplateRule {
   }
 
   private static boolean isNamed(String text) {
-    return FOUND.matcher(text).find();
+    return LOST_AND_FOUND.matcher(text).find();
   }
 }

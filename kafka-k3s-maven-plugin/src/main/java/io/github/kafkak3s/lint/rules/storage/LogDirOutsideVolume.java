@@ -14,8 +14,10 @@ public final class LogDirOutsideVolume implements ClusterRule {
     for (KafkaNode node : cluster.nodes()) {
       boolean isVoter = node.isController() || node.roles().isEmpty();
       for (LogDirectory directory : node.logDirectories()) {
-        if (directory.isOnLastingVolume()) {
-          directory.hiddenBy().ifPresent(volume -> covered(reporter, directory, volume));
+        if (directory.isOnPersistentVolume()) {
+          directory
+              .hiddenBy()
+              .ifPresent(volume -> reportHiddenByImageVolume(reporter, directory, volume));
         } else if (!isVoter && isMetadata(directory)) {
           metadata(reporter, node, directory);
         }
@@ -25,10 +27,11 @@ public final class LogDirOutsideVolume implements ClusterRule {
 
   /** Returns whether a directory is used only as {@code metadata.log.dir}. */
   static boolean isMetadata(LogDirectory directory) {
-    return directory.fact().name().equals("metadata.log.dir");
+    return directory.option().name().equals("metadata.log.dir");
   }
 
-  private static void covered(Reporter reporter, LogDirectory directory, String volume) {
+  private static void reportHiddenByImageVolume(
+      Reporter reporter, LogDirectory directory, String volume) {
     Mount mount = directory.mount().orElseThrow();
     // A runtime that ignores VOLUME may already have written to the PVC, so keep the existing
     // layout.
@@ -41,7 +44,7 @@ public final class LogDirOutsideVolume implements ClusterRule {
             ("the claim is mounted at %s, but the image has a VOLUME %s, which hides the log "
                     + "directory %s")
                 .formatted(mount.path(), volume, directory.path()))
-        .related(directory.fact().keyPlace(), "the log directory")
+        .related(directory.option().keyPlace(), "the log directory")
         .consequence(
             "the container runtime mounts an empty directory at the VOLUME and deletes it with "
                 + "the container: every restart loses all records")
@@ -60,7 +63,7 @@ public final class LogDirOutsideVolume implements ClusterRule {
         .at(
             directory.mount().isPresent()
                 ? directory.volumePlace()
-                : directory.fact().keyPlace(),
+                : directory.option().keyPlace(),
             "metadata.log.dir of %s, %s, is not on a persistent volume, unlike log.dirs"
                 .formatted(node.workload().object().displayName(), directory.path()))
         .consequence(

@@ -22,13 +22,13 @@ public final class NetworkFilesystem implements TemplateRule {
   @Override
   public void check(KafkaNode node, Reporter reporter) {
     for (LogDirectory directory : node.logDirectories()) {
-      found(reporter.bundle().set(), node, directory)
+      find(reporter.bundle().set(), node, directory)
           .ifPresent(found -> reporter
               .at(
                   found.place(),
                   "the log directory %s is on a network filesystem: %s"
                       .formatted(directory.path(), found.what()))
-              .related(directory.fact().keyPlace(), "the log directory")
+              .related(directory.option().keyPlace(), "the log directory")
               .consequence(
                   "a stale file handle takes the log directory offline, and the broker exits "
                       + "when it has no other")
@@ -41,7 +41,7 @@ public final class NetworkFilesystem implements TemplateRule {
   record Found(Place place, String what) {}
 
   /** Returns the network filesystem that a log directory is on, if any. */
-  static Optional<Found> found(ManifestSet set, KafkaNode node, LogDirectory directory) {
+  static Optional<Found> find(ManifestSet set, KafkaNode node, LogDirectory directory) {
     List<PersistentVolume> bound = directory.boundVolumes(set.objects(), node.podName());
     if (!bound.isEmpty()) {
       return bound.stream()
@@ -50,7 +50,7 @@ public final class NetworkFilesystem implements TemplateRule {
     }
     Optional<String> name = directory.storageClass();
     YamlMap volume = directory.volume().orElse(null);
-    return name.isPresent() && StorageClass.of(set.objects(), name).isFileServer()
+    return name.isPresent() && StorageClass.of(set.objects(), name).isNetworkFileSystem()
         ? Optional.of(
             new Found(volume.at("spec", "storageClassName").place(), "storage class " + name.get()))
         : source(volume);
@@ -63,12 +63,12 @@ public final class NetworkFilesystem implements TemplateRule {
   private static Optional<Found> source(YamlNode volume) {
     for (YamlMap.Entry source :
         volume instanceof YamlMap map ? map.entries() : List.<YamlMap.Entry>of()) {
-      if (StorageClass.isFileServer(source.name())) {
+      if (StorageClass.isNetworkFileSystem(source.name())) {
         return Optional.of(new Found(source.keyPlace(), source.name()));
       }
     }
     String driver = volume == null ? "" : volume.textAt("csi", "driver");
-    return StorageClass.isFileServer(driver)
+    return StorageClass.isNetworkFileSystem(driver)
         ? Optional.of(new Found(volume.at("csi", "driver").place(), driver))
         : Optional.empty();
   }

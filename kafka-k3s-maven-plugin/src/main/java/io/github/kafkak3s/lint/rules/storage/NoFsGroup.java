@@ -30,8 +30,9 @@ public final class NoFsGroup implements TemplateRule {
       return;
     }
     boolean isOnVolume = node.logDirectories().stream()
-        .filter(LogDirectory::isOnLastingVolume)
-        .anyMatch(directory -> change.isPresent() || !isOpen(reporter.bundle(), directory));
+        .filter(LogDirectory::isOnPersistentVolume)
+        .anyMatch(
+            directory -> change.isPresent() || !isWorldWritable(reporter.bundle(), directory));
     if (isOnVolume
         && node.workload().podSpec().textAt("securityContext", "fsGroup").isEmpty()) {
       if (change.isPresent()) {
@@ -46,7 +47,7 @@ public final class NoFsGroup implements TemplateRule {
           .consequence("a volume on a block device belongs to root: Kafka cannot write to its log "
               + "directory. On local-path it can")
           .impact(
-              node.logDirectories().stream().allMatch(LogDirectory::isOfDefaultClass)
+              node.logDirectories().stream().allMatch(LogDirectory::usesDefaultStorageClass)
                   ? Impact.IN_PRODUCTION
                   : Impact.CANNOT_RUN)
           .help("set securityContext: {fsGroup: 1000, fsGroupChangePolicy: OnRootMismatch}");
@@ -72,9 +73,9 @@ public final class NoFsGroup implements TemplateRule {
    * Returns whether the volume is world-writable. Returns false for the default storage class,
    * which is unknown.
    */
-  private static boolean isOpen(ManifestModel bundle, LogDirectory directory) {
+  private static boolean isWorldWritable(ManifestModel bundle, LogDirectory directory) {
     return directory.storageClass().isPresent()
-        && bundle.storageClass(directory.storageClass()).isOpenDirectory();
+        && bundle.storageClass(directory.storageClass()).isWorldWritableDirectory();
   }
 
   private static void checkOwner(

@@ -41,9 +41,9 @@ public final class UnboundedRetention implements LintRule {
             .about(BYTES);
       }
       if (!node.isBroker()) {
-        metadataTooLarge(node, reporter);
+        checkMetadataFitsDisk(node, reporter);
       } else if (!isCompacted) {
-        tooLarge(bundle, created, node, reporter);
+        checkPartitionsFitDisk(bundle, created, node, reporter);
       }
     }
   }
@@ -52,7 +52,7 @@ public final class UnboundedRetention implements LintRule {
    * Reports size limits that exceed the disk. Each partition needs its retention size plus the
    * active segment, which Kafka never deletes, and the metadata log shares the disk.
    */
-  private static void tooLarge(
+  private static void checkPartitionsFitDisk(
       ManifestModel bundle, List<TopicCall> created, KafkaNode node, Reporter reporter) {
     Options options = node.declared();
     int brokers = Math.max(1, bundle.clusterOf(node).orElseThrow().brokers().size());
@@ -137,7 +137,7 @@ public final class UnboundedRetention implements LintRule {
    * Reports a controller disk that is too small for the metadata log. An idle Kafka 4.3.1
    * controller writes 12 MB a day.
    */
-  private static void metadataTooLarge(KafkaNode node, Reporter reporter) {
+  private static void checkMetadataFitsDisk(KafkaNode node, Reporter reporter) {
     BigDecimal needed = metadata(node.declared());
     Optional<BigDecimal> disk = disk(node);
     if (disk.isPresent() && disk.get().compareTo(needed) < 0) {

@@ -36,7 +36,7 @@ public final class UnusableVolume implements LintRule {
     }
     bundle.firstNodes().forEach(node -> readOnly(node, reporter));
     ManifestSet set = bundle.set();
-    set.ofKind("StorageClass").forEach(object -> binding(object, reporter));
+    set.ofKind("StorageClass").forEach(object -> checkBindingMode(object, reporter));
     List<Claim> claims = Claim.of(bundle.workloads(), set);
     List<K8sObject> volumes = set.ofKind("PersistentVolume");
     for (Claim claim : claims) {
@@ -44,7 +44,7 @@ public final class UnusableVolume implements LintRule {
       volumes.stream()
           .filter(volume -> !volume.name().isEmpty())
           .filter(volume -> volume.name().equals(claim.spec().textAt("volumeName")))
-          .forEach(volume -> bind(claim, volume, reporter));
+          .forEach(volume -> checkNamedVolume(claim, volume, reporter));
     }
     if (hasAllPods(reporter)) {
       unused(bundle, claims, volumes, reporter);
@@ -117,7 +117,7 @@ public final class UnusableVolume implements LintRule {
    * Reports a node-local storage class with {@code Immediate} binding, which is the default.
    * Node-local volumes must wait until the pod is scheduled.
    */
-  private static void binding(K8sObject object, Reporter reporter) {
+  private static void checkBindingMode(K8sObject object, Reporter reporter) {
     StorageClass storageClass = new StorageClass(object.name(), Optional.of(object));
     String mode = object.node().textAt("volumeBindingMode");
     if (storageClass.isNodeLocal() && (mode.isEmpty() || mode.equals("Immediate"))) {
@@ -177,7 +177,7 @@ public final class UnusableVolume implements LintRule {
    * Checks that a PVC can bind to the volume that its {@code volumeName} names, which is its only
    * candidate.
    */
-  private static void bind(Claim claim, K8sObject volume, Reporter reporter) {
+  private static void checkNamedVolume(Claim claim, K8sObject volume, Reporter reporter) {
     if (!(volume.node().at("spec") instanceof YamlMap of)) {
       return;
     }

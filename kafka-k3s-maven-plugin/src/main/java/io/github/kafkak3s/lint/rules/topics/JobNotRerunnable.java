@@ -35,13 +35,14 @@ public final class JobNotRerunnable implements LintRule {
         if (isKraft) {
           scripts.forEach(script -> rejected(script, reporter));
         }
-        scripts.forEach(
-            script -> script.hidden().ifPresent(hidden -> hidden(hidden, script, reporter)));
+        scripts.forEach(script -> script
+            .ignoredFailure()
+            .ifPresent(hidden -> reportIgnoredFailure(hidden, script, reporter)));
         if (isJob) {
           retries(workload, scripts, reporter);
         }
         if (isJob && bundle.isGitOps() && !isReplaced(job)) {
-          lifetime(job, reporter);
+          checkTtl(job, reporter);
           name(job, scripts, reporter);
         }
       }
@@ -69,7 +70,8 @@ public final class JobNotRerunnable implements LintRule {
    * responds, the command fails only in unusual cases. Otherwise it can run, and fail unnoticed,
    * before Kafka is up.
    */
-  private static void hidden(JobScript.Hidden hidden, JobScript script, Reporter reporter) {
+  private static void reportIgnoredFailure(
+      JobScript.IgnoredFailure hidden, JobScript script, Reporter reporter) {
     boolean needsKafka = script.waits() || script.failsWithoutKafka();
     Reporter.FindingBuilder report = reporter
         .at(
@@ -112,7 +114,7 @@ public final class JobNotRerunnable implements LintRule {
         || job.annotations().getOrDefault(FORCE, "").equalsIgnoreCase("enabled");
   }
 
-  private static void lifetime(K8sObject job, Reporter reporter) {
+  private static void checkTtl(K8sObject job, Reporter reporter) {
     if (job.node().at("spec", "ttlSecondsAfterFinished") != null) {
       reporter
           .at(

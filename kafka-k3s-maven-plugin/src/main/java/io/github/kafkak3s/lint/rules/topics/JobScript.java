@@ -34,7 +34,7 @@ record JobScript(String text, ScriptRun run) {
    * @param place the source location of the call
    * @param why the reason that the failure is ignored, as shown in messages
    */
-  record Hidden(String program, Place place, String why) {}
+  record IgnoredFailure(String program, Place place, String why) {}
 
   /** Returns the {@code sh -c} scripts of a workload's containers. */
   static List<JobScript> of(Workload workload) {
@@ -66,18 +66,18 @@ record JobScript(String text, ScriptRun run) {
   }
 
   /** Returns the first call to a Kafka tool whose failure the script ignores. */
-  Optional<Hidden> hidden() {
+  Optional<IgnoredFailure> ignoredFailure() {
     boolean isBare = BARE_WAIT.matcher(text).find() && !WAIT_FOR.matcher(text).find();
     for (Command command : run.commands()) {
       if (isChanging(command) && !READING.matcher(command.text()).find()) {
         String program = command.name();
         if (command.manner() == Command.Manner.BACKGROUND) {
           if (isBare) {
-            return Optional.of(
-                new Hidden(program, command.place(), "wait without a process id always succeeds"));
+            return Optional.of(new IgnoredFailure(
+                program, command.place(), "wait without a process id always succeeds"));
           }
         } else if (command.failure() == Command.Failure.IGNORED && !isCheckedLater(command)) {
-          return Optional.of(new Hidden(program, command.place(), "there is no set -e"));
+          return Optional.of(new IgnoredFailure(program, command.place(), "there is no set -e"));
         }
       }
     }

@@ -23,7 +23,7 @@ class ParentWatchTest {
   }
 
   @Test
-  void childEndsWithThePipeToItsParent() throws Exception {
+  void childExitsWhenStdinCloses() throws Exception {
     Process child = new ProcessBuilder(
             Path.of(System.getProperty("java.home"), "bin", "java").toString(),
             "-cp",

@@ -16,7 +16,7 @@ class JaasTest {
       "org.apache.kafka.common.security.plain.PlainLoginModule required ";
 
   @Test
-  void namesAreReadAndPasswordsAreNot() {
+  void parsesUserNamesButNotPasswords() {
     LoginModules jaas =
         LoginModules.parse(PLAIN + "username=\"broker\" password=\"${file:/c/users:broker}\""
             + " user_broker=\"${file:/c/users:broker}\" user_order-service=\"top secret\";");
@@ -24,7 +24,7 @@ class JaasTest {
   }
 
   @Test
-  void nameThatAFileHoldsIsUnknown() {
+  void ignoresUserNameFromConfigProvider() {
     assertEquals(
         new LoginModules(Optional.empty(), List.of()),
         LoginModules.parse(PLAIN + "username=\"${file:/c/users:name}\" password=\"x\";"));
@@ -34,7 +34,7 @@ class JaasTest {
   }
 
   @Test
-  void singleQuotesAreQuotesToo() {
+  void acceptsSingleQuotes() {
     assertEquals(
         new LoginModules(Optional.of("admin"), List.of("bob")),
         LoginModules.parse(PLAIN + "username='admin' password='x' user_bob='y';"));
@@ -42,7 +42,7 @@ class JaasTest {
 
   /** Checks the generated config with Kafka's own JAAS parser. */
   @Test
-  void kafkaReadsWhatIsWritten() {
+  void kafkaParsesGeneratedConfig() {
     String text = new LoginModules(Optional.of("broker"), List.of("broker", "order-service"))
         .text("PLAIN", user -> "of-" + user);
     Map<String, Password> options =

@@ -38,14 +38,14 @@ class ListenerSecurityTest {
   }
 
   @Test
-  void combinedNodeServesItsListeners() throws Exception {
+  void listsAllListenersOfCombinedNode() throws Exception {
     assertEquals(
         List.of("BROKER SSL BROKERS", "CLIENT SASL_SSL CLIENTS", "CONTROLLER SSL CONTROLLERS"),
         shown(listeners()));
   }
 
   @Test
-  void brokerCallsControllersByTheirListener() throws Exception {
+  void includesControllerListenerForBrokerOnlyNode() throws Exception {
     assertEquals(
         List.of("BROKER SSL BROKERS", "CLIENT SASL_SSL CLIENTS", "CONTROLLER SSL CONTROLLERS"),
         shown(listeners(
@@ -53,11 +53,11 @@ class ListenerSecurityTest {
   }
 
   @Test
-  void aListenersOwnOptionWins() throws Exception {
+  void listenerSettingOverridesGlobalSetting() throws Exception {
     List<ListenerSecurity> listeners = listeners();
     assertEquals(
         List.of(true, false, true),
-        listeners.stream().map(ListenerSecurity::asksForCertificate).toList());
+        listeners.stream().map(ListenerSecurity::requiresClientCertificate).toList());
     assertEquals(
         List.of(true, true, true),
         listeners.stream().map(ListenerSecurity::isAuthenticated).toList());
@@ -70,7 +70,7 @@ class ListenerSecurityTest {
   }
 
   @Test
-  void mechanismsWithHandlersOfTheirOwnAreNotTriedButForTokens() throws Exception {
+  void skipsMechanismsWithCustomHandlersExceptOauth() throws Exception {
     ListenerSecurity listener = listeners(
             "sasl.enabled.mechanisms=SCRAM-SHA-512",
             "sasl.enabled.mechanisms=plain, SCRAM-SHA-512,OAUTHBEARER\n"

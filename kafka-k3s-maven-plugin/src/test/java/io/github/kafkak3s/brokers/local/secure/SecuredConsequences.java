@@ -55,9 +55,9 @@ class SecuredConsequences {
 
   @ParameterizedTest(name = "mTLS and SCRAM, Kafka {0}")
   @MethodSource("releases")
-  void certificatesBetweenBrokersAndPasswordsForClients(String release) throws Exception {
+  void worksWithMtlsBetweenBrokersAndScramForClients(String release) throws Exception {
     run(
-        LocalBundles.observed(CaseFiles.group("rehearse").resolve("secured")),
+        LocalBundles.loadModel(CaseFiles.group("rehearse").resolve("secured")),
         release,
         Addressing.OWN_ADDRESSES,
         false,
@@ -65,9 +65,9 @@ class SecuredConsequences {
   }
 
   @Test
-  void oneNodeOnFreePorts() throws Exception {
+  void worksAsSingleNodeOnFreePorts() throws Exception {
     run(
-        LocalBundles.observed(CaseFiles.group("rehearse").resolve("secured")),
+        LocalBundles.loadModel(CaseFiles.group("rehearse").resolve("secured")),
         "4.3.1",
         Addressing.OWN_PORTS,
         true,
@@ -76,9 +76,9 @@ class SecuredConsequences {
 
   @ParameterizedTest(name = "PLAIN and mTLS, Kafka {0}")
   @MethodSource("releases")
-  void passwordsBetweenNodesAndCertificatesForClients(String release) throws Exception {
+  void worksWithPlainBetweenNodesAndMtlsForClients(String release) throws Exception {
     run(
-        LocalBundles.observed(turnedRound()),
+        LocalBundles.loadModel(bundleWithSwappedAuthentication()),
         release,
         Addressing.OWN_ADDRESSES,
         false,
@@ -86,8 +86,8 @@ class SecuredConsequences {
   }
 
   @Test
-  void drillHolds() throws Exception {
-    ManifestModel bundle = LocalBundles.observed(CaseFiles.group("rehearse").resolve("secured"));
+  void rehearsalPassesWithoutLeakingSecrets() throws Exception {
+    ManifestModel bundle = LocalBundles.loadModel(CaseFiles.group("rehearse").resolve("secured"));
     try (LocalCluster local = LocalCluster.prepare(
         bundle,
         bundle.clusters().get(0),
@@ -112,7 +112,7 @@ class SecuredConsequences {
   }
 
   /** Returns a variant of the secured bundle with SASL between Kafka nodes and mTLS for clients. */
-  private Path turnedRound() throws IOException {
+  private Path bundleWithSwappedAuthentication() throws IOException {
     Map<String, String> texts =
         new LinkedHashMap<>(CaseFiles.texts(CaseFiles.group("rehearse").resolve("secured")));
     String config = texts.get("configmap.yaml");
@@ -163,7 +163,7 @@ class SecuredConsequences {
         bundle.clusters().get(0),
         LocalBundles.jarsWithTests(release),
         new LocalSettings(run, addressing, Optional.empty(), isFolded))) {
-      LocalBundles.serve(cluster);
+      LocalBundles.startAndAwaitReady(cluster);
       Path client = cluster.clientProperties(cluster.clientListener());
       assertEquals(
           Integer.toString(RECORDS),
@@ -197,7 +197,7 @@ class SecuredConsequences {
     Path errors = Files.createTempFile("client", ".log");
     Process process =
         cluster.startChild(SecuredClientMain.class.getName(), "96m", List.of(arguments), errors);
-    CompletableFuture<String> said = CompletableFuture.supplyAsync(() -> said(process));
+    CompletableFuture<String> said = CompletableFuture.supplyAsync(() -> readOutput(process));
     try {
       assertTrue(process.waitFor(SECONDS, TimeUnit.SECONDS), () -> text(errors));
       return said.join()
@@ -212,7 +212,7 @@ class SecuredConsequences {
     }
   }
 
-  private static String said(Process process) {
+  private static String readOutput(Process process) {
     try {
       return new String(process.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
     } catch (IOException e) {

@@ -193,7 +193,7 @@ class TestCredentialsTest {
     return (X509Certificate) store.getCertificateChain(alias)[0];
   }
 
-  private static void assertVouches(DefaultSslEngineFactory stores) throws Exception {
+  private static void assertTrustStoreVerifiesKey(DefaultSslEngineFactory stores) throws Exception {
     KeyStore trusted = stores.truststore();
     String alias = Collections.list(trusted.aliases()).get(0);
     certificate(stores.keystore()).verify(trusted.getCertificate(alias).getPublicKey());
@@ -209,7 +209,7 @@ class TestCredentialsTest {
   }
 
   @Test
-  void optionsOfTheSecuredBundle() throws Exception {
+  void overridesSecuritySettingsOfSecuredBundle() throws Exception {
     ManifestModel bundle = bundle();
     try (TestCredentials credentials = credentials(bundle)) {
       Map<String, String> lines = new LinkedHashMap<>();
@@ -235,11 +235,11 @@ class TestCredentialsTest {
   }
 
   @Test
-  void certificateIsTheBundlesOwnByNameAndThePodsByAddress() throws Exception {
+  void certificateHasBundleSubjectAndPodSans() throws Exception {
     ManifestModel bundle = bundle();
     try (TestCredentials credentials = credentials(bundle)) {
       DefaultSslEngineFactory stores = stores(bundle, write(credentials, bundle));
-      assertVouches(stores);
+      assertTrustStoreVerifiesKey(stores);
       X509Certificate certificate = certificate(stores.keystore());
       assertEquals(
           "CN=kafka-broker,O=Example", certificate.getSubjectX500Principal().getName());
@@ -254,7 +254,7 @@ class TestCredentialsTest {
   }
 
   @Test
-  void subjectIsThatOfTheCertificateObject() throws Exception {
+  void takesSubjectFromCertificateResource() throws Exception {
     assertEquals(
         "CN=kafka-broker,OU=Messaging,O=Example,C=DE",
         subject(
@@ -270,7 +270,7 @@ class TestCredentialsTest {
   }
 
   @Test
-  void subjectIsOneOfASuperUserWhereNoCertificateTells() throws Exception {
+  void derivesSubjectFromSuperUserWithoutCertificateResource() throws Exception {
     String elsewhere = "secretName: events-tls\n  commonName";
     assertEquals("CN=kafka-broker", subject(elsewhere, "secretName: other-tls\n  commonName"));
     assertEquals(
@@ -292,7 +292,7 @@ class TestCredentialsTest {
   }
 
   @Test
-  void storesAreReadByKafkaInEveryForm() throws Exception {
+  void kafkaLoadsStoresInEveryFormat() throws Exception {
     List<String> forms = List.of(
         // Inline PEM with an encrypted key.
         KEY_OPTIONS.strip() + "\n    ssl.key.password=${dir:/etc/kafka-tls:password}\n",
@@ -314,7 +314,7 @@ class TestCredentialsTest {
       try (TestCredentials credentials = credentials(bundle)) {
         Map<String, String> options = credentials.write(
             bundle.nodes().get(0), NAMES, ADDRESSES, directory.resolve("secrets-" + number++));
-        assertVouches(stores(bundle, options));
+        assertTrustStoreVerifiesKey(stores(bundle, options));
         assertFalse(options.toString().contains("changeit"), form);
         assertFalse(credentials.replacements().toString().contains("changeit"), form);
       }
@@ -322,7 +322,7 @@ class TestCredentialsTest {
   }
 
   @Test
-  void everybodyHasATrustStore() throws Exception {
+  void addsTrustStoreToEveryTlsListener() throws Exception {
     ManifestModel bundle = bundle(
         "    ssl.truststore.type=PEM\n"
             + "    ssl.truststore.certificates=${dir:/etc/kafka-tls:ca.crt}\n",
@@ -338,7 +338,7 @@ class TestCredentialsTest {
   }
 
   @Test
-  void variablesThatAnImageMakesStoresOfAreSeenThrough() throws Exception {
+  void replacesStoresFromConfluentImageVariables() throws Exception {
     ManifestModel bundle = ofImage(
         "confluentinc/cp-kafka:8.1.0",
         "KAFKA_",
@@ -351,7 +351,7 @@ class TestCredentialsTest {
         "KAFKA_CONFLUENT_LICENSE: SECRET");
     try (TestCredentials credentials = credentials(bundle)) {
       Map<String, String> options = write(credentials, bundle);
-      assertVouches(stores(bundle, options));
+      assertTrustStoreVerifiesKey(stores(bundle, options));
       assertEquals("", options.get("confluent.license"));
       assertTrue(
           options
@@ -367,7 +367,7 @@ class TestCredentialsTest {
   }
 
   @Test
-  void storesThatAnImageMakesAreThere() throws Exception {
+  void createsStoresForBitnamiImage() throws Exception {
     ManifestModel bundle = ofImage("bitnami/kafka:4.0.0", "KAFKA_CFG_", "KAFKA_TLS_TYPE: PEM");
     try (TestCredentials credentials = credentials(bundle)) {
       Map<String, String> options = write(credentials, bundle);
@@ -375,14 +375,14 @@ class TestCredentialsTest {
         String prefix = "listener.name." + listener + ".";
         Map<String, String> own = new LinkedHashMap<>();
         options.forEach((option, value) -> own.put(option.replace(prefix, ""), value));
-        assertVouches(stores(bundle, own));
+        assertTrustStoreVerifiesKey(stores(bundle, own));
       }
       assertTrue(options.containsKey("listener.name.client.plain.sasl.jaas.config"));
     }
   }
 
   @Test
-  void suitesOfRsaGetKeysOfRsa() throws Exception {
+  void usesRsaKeysForRsaCipherSuites() throws Exception {
     ManifestModel bundle = bundle(
         "ssl.keystore.type=PEM",
         "ssl.cipher.suites=TLS_ECDHE_RSA_WITH_AES_256_GCM_SHA384\n    ssl.keystore.type=PEM");
@@ -401,7 +401,7 @@ class TestCredentialsTest {
   }
 
   @Test
-  void nothingSecretIsSaidOrStaysBehind() throws Exception {
+  void neverReportsSecretsAndDeletesThemOnClose() throws Exception {
     ManifestModel bundle = bundle(
         "CONTROLLER:SSL",
         "CONTROLLER:SASL_SSL",
@@ -416,7 +416,7 @@ class TestCredentialsTest {
     try (TestCredentials credentials = credentials(bundle)) {
       Map<String, String> options = write(credentials, bundle);
       KafkaNode node = bundle.nodes().get(0);
-      List<String> words = credentials.formatWords(node, node.format().arguments());
+      List<String> words = credentials.formatArguments(node, node.format().arguments());
       credentials.clientProperties("CLIENT", "localhost:9092");
       credentials.refusedClients("CLIENT", "localhost:9092");
       assertEquals(
@@ -456,12 +456,12 @@ class TestCredentialsTest {
 
   @Test
   @DisabledOnOs(OS.WINDOWS)
-  void nobodyElseReadsTheFiles() throws Exception {
+  void secretFilesAreOwnerOnly() throws Exception {
     ManifestModel bundle = bundle();
     try (TestCredentials credentials = credentials(bundle)) {
       write(credentials, bundle);
       credentials.clientProperties("CLIENT", "localhost:9092");
-      credentials.formatWords(bundle.nodes().get(0), List.of());
+      credentials.formatArguments(bundle.nodes().get(0), List.of());
       assertTrue(files().size() >= 5, files().toString());
       for (Path file : files()) {
         assertEquals(
@@ -474,11 +474,11 @@ class TestCredentialsTest {
   }
 
   @Test
-  void formatAddsTheBundlesUsersAndOurs() throws Exception {
+  void formatAddsBundleUsersAndTestClients() throws Exception {
     ManifestModel bundle = bundle();
     try (TestCredentials credentials = credentials(bundle)) {
       KafkaNode node = bundle.nodes().get(0);
-      List<String> words = credentials.formatWords(node, node.format().arguments());
+      List<String> words = credentials.formatArguments(node, node.format().arguments());
       Path file = directory.resolve("clients").resolve("format.args").toAbsolutePath();
       assertEquals(
           List.of(
@@ -510,7 +510,7 @@ class TestCredentialsTest {
   }
 
   @Test
-  void brokersThatNobodyAddsAreNotAdded() throws Exception {
+  void omitsBrokerScramUserThatBundleNeverCreates() throws Exception {
     String broker = "listener.name.broker.scram-sha-512.sasl.jaas.config=org.apache.kafka.common"
         + ".security.scram.ScramLoginModule required username=\"inter\" password=\"x\";\n    ";
     ManifestModel bundle = bundle(
@@ -520,7 +520,7 @@ class TestCredentialsTest {
         broker
             + "sasl.mechanism.inter.broker.protocol=SCRAM-SHA-512\n    sasl.enabled.mechanisms=");
     try (TestCredentials credentials = credentials(bundle)) {
-      credentials.formatWords(bundle.nodes().get(0), List.of());
+      credentials.formatArguments(bundle.nodes().get(0), List.of());
       String words = text(directory.resolve("clients").resolve("format.args"));
       assertTrue(words.contains("name=orders"));
       assertFalse(words.contains("name=inter"));
@@ -534,7 +534,7 @@ class TestCredentialsTest {
   }
 
   @Test
-  void clientsHaveWhatTheListenerAsksFor() throws Exception {
+  void clientConfigMatchesListenerSecurity() throws Exception {
     ManifestModel bundle = bundle();
     try (TestCredentials credentials = credentials(bundle)) {
       write(credentials, bundle);
@@ -565,7 +565,7 @@ class TestCredentialsTest {
   }
 
   @Test
-  void whereEverybodyMayDoEverythingNobodyIsShutOut() throws Exception {
+  void skipsAclCheckWhenAccessIsUnrestricted() throws Exception {
     for (String change :
         List.of("    allow.everyone.if.no.acl.found=true\n    super.users=", "    super.users=")) {
       boolean isOpen = change.contains("allow");
@@ -591,7 +591,7 @@ class TestCredentialsTest {
   }
 
   @Test
-  void listenerOfUnknownLoginsIsLeftOut() throws Exception {
+  void omitsListenerWithUnsupportedMechanism() throws Exception {
     ManifestModel bundle = bundle(
         "sasl.enabled.mechanisms=SCRAM-SHA-512",
         "sasl.enabled.mechanisms=GSSAPI\n"
@@ -605,13 +605,13 @@ class TestCredentialsTest {
               + " left out"),
           credentials.leftOut());
       assertEquals("", options.get("listener.name.client.gssapi.sasl.jaas.config"));
-      assertEquals(List.of(), credentials.formatWords(bundle.nodes().get(0), List.of()));
+      assertEquals(List.of(), credentials.formatArguments(bundle.nodes().get(0), List.of()));
       assertEquals(List.of(), credentials.refusedClients("CLIENT", "a:9092"));
     }
   }
 
   @Test
-  void tokensNeedNoProvider() throws Exception {
+  void usesUnsignedTokensForOauth() throws Exception {
     ManifestModel bundle = bundle(
         "sasl.enabled.mechanisms=SCRAM-SHA-512",
         "sasl.enabled.mechanisms=OAUTHBEARER\n"
@@ -629,7 +629,7 @@ class TestCredentialsTest {
   }
 
   @Test
-  void oneOfTwoMechanismsIsTried() throws Exception {
+  void keepsOnlySupportedMechanisms() throws Exception {
     ManifestModel bundle = bundle(
         "sasl.enabled.mechanisms=SCRAM-SHA-512", "sasl.enabled.mechanisms=GSSAPI,SCRAM-SHA-512");
     try (TestCredentials credentials = credentials(bundle)) {
@@ -651,7 +651,7 @@ class TestCredentialsTest {
   }
 
   @Test
-  void whatTheClusterCannotFormWithoutIsRefused() throws Exception {
+  void rejectsUnsupportedInterBrokerMechanismAndCustomAuthorizer() throws Exception {
     assertEquals(
         "deploy/configmap.yaml:8:5: nodes authenticate to each other at listener BROKER of pod"
             + " events-0 by GSSAPI, but it accepts only SCRAM-SHA-512, so Kafka exits. Set"
@@ -672,7 +672,7 @@ class TestCredentialsTest {
   }
 
   @Test
-  void superUsersThatOnlyThePodKnowsAreMadeUp() throws Exception {
+  void infersSuperUsersWhenValueIsUnknown() throws Exception {
     ManifestModel bundle = bundle(
         "super.users=User:kafka-broker;User:admin", "super.users=${dir:/etc/kafka-tls:supers}");
     try (TestCredentials credentials = credentials(bundle)) {
@@ -682,7 +682,7 @@ class TestCredentialsTest {
   }
 
   @Test
-  void referencesToFilesOfTheBundleStay() throws Exception {
+  void keepsReferencesToBundleFiles() throws Exception {
     ManifestModel bundle = bundle(
         "num.partitions=3",
         "num.partitions=${dir:/etc/kafka-config:partitions}",
@@ -694,7 +694,7 @@ class TestCredentialsTest {
   }
 
   @Test
-  void valueInAFileThatTheBundleDoesNotHoldIsRefused() throws Exception {
+  void rejectsReferenceToFileOutsideBundle() throws Exception {
     ManifestModel bundle =
         bundle("num.partitions=3", "num.partitions=${dir:/etc/kafka-tls:partitions}");
     try (TestCredentials credentials = credentials(bundle)) {
@@ -710,7 +710,7 @@ class TestCredentialsTest {
   }
 
   @Test
-  void providerOfSomebodyElseIsTakenOut() throws Exception {
+  void removesThirdPartyConfigProvider() throws Exception {
     ManifestModel bundle = bundle(
         "config.providers=dir",
         "config.providers=vault\n    config.providers.vault.class=org.example.VaultProvider",
@@ -719,12 +719,12 @@ class TestCredentialsTest {
     try (TestCredentials credentials = credentials(bundle)) {
       Map<String, String> options = write(credentials, bundle);
       assertEquals("testcredentials", options.get("config.providers"));
-      assertVouches(stores(bundle, options));
+      assertTrustStoreVerifiesKey(stores(bundle, options));
     }
   }
 
   @Test
-  void plainClusterNeedsNothing() throws Exception {
+  void plaintextClusterNeedsNoCredentials() throws Exception {
     String map = "listener.security.protocol.map=BROKER:SSL,CLIENT:SASL_SSL,CONTROLLER:SSL\n";
     ManifestModel bundle = bundle(
         map,
@@ -738,7 +738,7 @@ class TestCredentialsTest {
     try (TestCredentials credentials = credentials(bundle)) {
       assertEquals(Map.of(), write(credentials, bundle));
       KafkaNode node = bundle.nodes().get(0);
-      assertEquals(List.of("-t", "x"), credentials.formatWords(node, List.of("-t", "x")));
+      assertEquals(List.of("-t", "x"), credentials.formatArguments(node, List.of("-t", "x")));
       assertEquals(List.of(), credentials.replacements());
       assertFalse(credentials.isSecured("CLIENT"));
     }
@@ -747,7 +747,7 @@ class TestCredentialsTest {
 
   /** Making ANONYMOUS a super user would hide that unauthenticated Kafka nodes are locked out. */
   @Test
-  void anonymousNodesAreNotLetInByOurClient() throws Exception {
+  void doesNotMakeAnonymousSuperUserWhenNodesAreAnonymous() throws Exception {
     ManifestModel bundle = bundle(
         "listener.security.protocol.map=BROKER:SSL,CLIENT:SASL_SSL,CONTROLLER:SSL\n",
         "listener.security.protocol.map=BROKER:PLAINTEXT,CLIENT:PLAINTEXT,CONTROLLER:PLAINTEXT\n");

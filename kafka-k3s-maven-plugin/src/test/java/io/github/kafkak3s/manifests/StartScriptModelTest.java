@@ -16,14 +16,14 @@ import java.util.Optional;
 import org.junit.jupiter.api.Test;
 
 /** Tests the analysis of Kafka nodes that are started by shell scripts. */
-class ScriptedTest {
+class StartScriptModelTest {
   private static List<Optional<Integer>> ids(ManifestModel bundle) {
     return bundle.nodes().stream().map(KafkaNode::nodeId).toList();
   }
 
   @Test
-  void theOrdinalBecomesTheId() {
-    ManifestModel bundle = Observed.yaml("""
+  void derivesNodeIdFromPodOrdinal() {
+    ManifestModel bundle = TestModels.yaml("""
         apiVersion: apps/v1
         kind: StatefulSet
         metadata: {name: kafka, namespace: shop}
@@ -52,16 +52,16 @@ class ScriptedTest {
     KafkaNode node = bundle.nodes().get(2);
     assertTrue(node.effective().complete());
     assertEquals(KafkaStart.By.IMAGE, node.start().by());
-    assertEquals(OptionOrigin.SCRIPT, node.idFact().orElseThrow().origin());
-    assertEquals(16, node.idFact().orElseThrow().givenAt().line());
+    assertEquals(OptionOrigin.SCRIPT, node.idOption().orElseThrow().origin());
+    assertEquals(16, node.idOption().orElseThrow().givenAt().line());
     assertEquals(Optional.of("PLAINTEXT://0.0.0.0:9092"), node.effective().value("listeners"));
     assertEquals(FormatCommand.By.IMAGE, node.format().by());
     assertEquals(Optional.of("q1Sh-9_ISia_zwGINzRvyQ"), node.format().clusterId());
   }
 
   @Test
-  void aScriptOfAConfigMapWritesTheFileAndFormats() {
-    ManifestModel bundle = Observed.yaml("""
+  void analyzesMountedScriptThatWritesConfigAndFormats() {
+    ManifestModel bundle = TestModels.yaml("""
         apiVersion: v1
         kind: ConfigMap
         metadata: {name: scripts}
@@ -113,8 +113,8 @@ class ScriptedTest {
   }
 
   @Test
-  void anInitContainerMakesTheFile() {
-    ManifestModel bundle = Observed.yaml("""
+  void readsConfigWrittenByInitContainer() {
+    ManifestModel bundle = TestModels.yaml("""
         apiVersion: v1
         kind: ConfigMap
         metadata: {name: conf}
@@ -152,8 +152,8 @@ class ScriptedTest {
   }
 
   @Test
-  void whatAConditionDecidesIsUnknown() {
-    ManifestModel bundle = Observed.yaml("""
+  void valueSetUnderUnknownConditionIsUnknown() {
+    ManifestModel bundle = TestModels.yaml("""
         apiVersion: v1
         kind: Pod
         metadata: {name: kafka-0}
@@ -180,8 +180,8 @@ class ScriptedTest {
   }
 
   @Test
-  void aScriptThatTheBundleDoesNotHoldIsSaidOnce() {
-    ManifestModel bundle = Observed.yaml("""
+  void reportsMissingScriptOncePerWorkload() {
+    ManifestModel bundle = TestModels.yaml("""
         apiVersion: apps/v1
         kind: StatefulSet
         metadata: {name: kafka}
@@ -206,8 +206,8 @@ class ScriptedTest {
   }
 
   @Test
-  void afterAnUnknownEvalAnythingMayBeSet() {
-    ManifestModel bundle = Observed.yaml(Observed.pod("confluentinc/cp-kafka:8.1.0", """
+  void evalOfUnknownTextMakesConfigIncomplete() {
+    ManifestModel bundle = TestModels.yaml(TestModels.pod("confluentinc/cp-kafka:8.1.0", """
             command: [bash, -c, 'eval "$(curl -s http://settings)"; exec /etc/confluent/docker/run']
             env: [{name: KAFKA_NODE_ID, value: "1"}]
         """));
@@ -218,8 +218,8 @@ class ScriptedTest {
   }
 
   @Test
-  void theCallsOfEveryContainerAreSeen() {
-    ManifestModel seed = Observed.directory("lint/seed/manifests");
+  void recordsCommandsOfInitContainers() {
+    ManifestModel seed = TestModels.directory("lint/seed/manifests");
     ContainerRun copying = seed.nodes().get(0).runs().get(0);
     assertTrue(copying.isInit());
     assertTrue(copying.runs().stream().allMatch(ScriptRun::isUnderstood));
@@ -246,16 +246,16 @@ class ScriptedTest {
       """;
 
   @Test
-  void theImageReadsWhatAnInitContainerWrites() {
-    ManifestModel bundle = Observed.yaml(INTO_SHARED_CONFIG.formatted(
+  void entrypointReadsConfigWrittenByInitContainer() {
+    ManifestModel bundle = TestModels.yaml(INTO_SHARED_CONFIG.formatted(
         "busybox\n    command: [sh, -c, 'echo node.id=3 > /work/server.properties']"));
     assertEquals(List.of(Optional.of(3)), ids(bundle));
     assertTrue(bundle.nodes().get(0).effective().complete());
   }
 
   @Test
-  void whatAnUnknownProgramWritesIsUnknown() {
-    ManifestModel bundle = Observed.yaml(INTO_SHARED_CONFIG.formatted("example/config-maker:1"));
+  void configWrittenByUnknownImageIsUnknown() {
+    ManifestModel bundle = TestModels.yaml(INTO_SHARED_CONFIG.formatted("example/config-maker:1"));
     assertFalse(bundle.nodes().get(0).effective().complete());
     assertEquals(
         "the file /mnt/shared/config/server.properties, which is not in the bundle",

@@ -27,14 +27,14 @@ import java.util.TreeMap;
  * Compares mutated committed bundles with newly compiled bundles. The corpus consists of the golden
  * bundles and the test cases for rejected transitions.
  */
-final class AnyCommitted {
+final class CommittedFuzzTarget {
   private final List<Bundle> bundles = new ArrayList<>();
   private final ManifestMutator mutator;
 
   /** The committed files, and the new bundle that would replace them. */
   private record Input(Map<String, String> committed, Bundle next) {}
 
-  AnyCommitted() throws IOException {
+  CommittedFuzzTarget() throws IOException {
     for (Path directory : CaseFiles.cases("bundles")) {
       KafkaCompiler.compile(directory, directory.resolve("kafka.yaml"), new Findings())
           .ifPresent(compilation -> bundles.addAll(compilation.bundles()));

@@ -25,7 +25,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
 /** Checks that generated manifests can be analyzed completely, with no unknown values. */
-class OwnManifestsTest {
+class GeneratedManifestsModelTest {
   static List<String> bundles() throws IOException {
     return CaseFiles.cases(GoldenBundles.GROUP).stream()
         .map(each -> each.getFileName().toString())
@@ -34,7 +34,7 @@ class OwnManifestsTest {
 
   @ParameterizedTest
   @MethodSource("bundles")
-  void everythingIsKnown(String name) throws IOException {
+  void generatedBundleHasNoUnknownValues(String name) throws IOException {
     Findings findings = new Findings();
     List<ManifestSet> sets = Manifests.read(GoldenBundles.deploy(name), "deploy", findings);
     assertEquals(List.of(), findings.sorted());
@@ -78,8 +78,8 @@ class OwnManifestsTest {
   }
 
   @Test
-  void theFormatStepIsGuardedByTheOtherControllers() {
-    ManifestModel bundle = Observed.directory("bundles/smallest/deploy");
+  void formatStepQueriesOtherControllersFirst() {
+    ManifestModel bundle = TestModels.directory("bundles/smallest/deploy");
     for (KafkaNode node : bundle.nodes()) {
       assertEquals(FormatCommand.By.SCRIPT, node.format().by());
       assertEquals(FormatCommand.Guard.CONTROLLERS, node.format().guard());

@@ -13,7 +13,7 @@ import java.util.regex.Pattern;
  *     kernel does not report it
  * @param throttled the percentage of scheduling periods in which the CPU limit throttled the pod
  */
-record ProcessorTime(int processors, double load, double waiting, double throttled) {
+record CpuStats(int processors, double load, double waiting, double throttled) {
   private static final Pattern NUMBERS = Pattern.compile(
       "(?s)^\\s*(\\d{1,4})\\s+(\\d{1,6}\\.\\d+) .*?(?:some avg10=\\S+ avg60=(\\d{1,3}\\.\\d+).*?)?"
           + "(?:nr_periods (\\d{1,15})\\s+nr_throttled (\\d{1,15}).*)?");
@@ -24,13 +24,13 @@ record ProcessorTime(int processors, double load, double waiting, double throttl
   private static final int MAX_PERCENT = 50;
 
   /** Parses the output of {@link ClusterQueries#processorTime}. */
-  static Optional<ProcessorTime> of(String text) {
+  static Optional<CpuStats> of(String text) {
     Matcher numbers = NUMBERS.matcher(text);
     if (!numbers.matches()) {
       return Optional.empty();
     }
     double periods = number(numbers.group(4));
-    return Optional.of(new ProcessorTime(
+    return Optional.of(new CpuStats(
         Integer.parseInt(numbers.group(1)),
         number(numbers.group(2)),
         number(numbers.group(3)),
@@ -45,7 +45,7 @@ record ProcessorTime(int processors, double load, double waiting, double throttl
     return throttled > MAX_PERCENT;
   }
 
-  boolean isShort() {
+  boolean isStarved() {
     return isThrottled() || waiting > MAX_PERCENT || load > MAX_LOAD * processors;
   }
 

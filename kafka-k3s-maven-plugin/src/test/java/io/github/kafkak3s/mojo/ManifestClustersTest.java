@@ -12,7 +12,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Tests which clusters are found in a manifest directory, and how other content is reported. */
-class FoundClustersTest {
+class ManifestClustersTest {
   private static final String ENVIRONMENT = "src/test/resources/lint/bases/environment";
   private static final String END =
       "\nNothing was started. A pod counts as Kafka if its image is apache/kafka,"
@@ -59,7 +59,7 @@ class FoundClustersTest {
   }
 
   @Test
-  void everyClusterIsFoundAndTheRestIsNamed() throws Exception {
+  void findsAllClustersAndListsSkippedDirectories() throws Exception {
     bundle("k8s/one");
     bundle("k8s/two");
     workload("k8s/web/web.yaml", "nginx:1.27");
@@ -68,11 +68,12 @@ class FoundClustersTest {
         List.of("k8s/one", "k8s/two"),
         found.clusters().stream().map(RunnableCluster::directory).toList());
     assertEquals(
-        Optional.of("Not rehearsed, because no pod there runs Kafka: k8s/web"), found.passedOver());
+        Optional.of("Not rehearsed, because no pod there runs Kafka: k8s/web"),
+        found.skippedDirectoriesMessage());
   }
 
   @Test
-  void aFolderWithoutKafkaIsSaidToHoldWhatItHolds() throws Exception {
+  void listsWorkloadsWhenDirectoryHasNoKafka() throws Exception {
     workload("k8s/web.yaml", "nginx:1.27");
     workload("k8s/own/kafka.yaml", "registry.example/team/kafka:1");
     write(
@@ -88,17 +89,17 @@ class FoundClustersTest {
             + "\n  k8s/strimzi/kafka.yaml:1:1: not followed: what is generated from Kafka orders"
             + " (kafka.strimzi.io)"
             + END,
-        found().none());
+        found().noClusterMessage());
   }
 
   @Test
-  void aKafkaYamlIsSaidToBeOne() throws Exception {
+  void reportsKafkaYamlPassedAsManifest() throws Exception {
     write(
         "k8s/kafka.yaml",
         "apiVersion: kafka-k3s/v1",
         "kind: KafkaCluster",
         "metadata: {name: orders}");
-    String said = found().none();
+    String said = found().noClusterMessage();
     assertTrue(
         said.contains("k8s/kafka.yaml:1:1: this is a kafka.yaml, not a manifest; rehearse it"
             + " with -Dkafka-k3s.file instead of -Dkafka-k3s.manifests"),
@@ -106,11 +107,11 @@ class FoundClustersTest {
   }
 
   @Test
-  void aFolderWithoutWorkloadsOrFilesIsSaidToBeOne() throws Exception {
+  void reportsDirectoryWithoutFilesOrWorkloads() throws Exception {
     Files.createDirectories(root.resolve("k8s"));
     assertEquals(
         "k8s has no manifests: no file in it is named *.yaml, *.yml or *.json",
-        found().none());
+        found().noClusterMessage());
     write(
         "k8s/service.yaml",
         "apiVersion: v1",
@@ -119,6 +120,6 @@ class FoundClustersTest {
         "spec: {ports: [{port: 9092}]}");
     assertEquals(
         "k8s has no pod that runs Kafka, in 1 file without any workload" + END,
-        found().none());
+        found().noClusterMessage());
   }
 }

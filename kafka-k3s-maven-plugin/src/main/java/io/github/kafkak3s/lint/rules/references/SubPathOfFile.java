@@ -6,12 +6,12 @@ import io.github.kafkak3s.manifests.objects.Workload;
 import java.util.Set;
 
 /** Reports a subPath mount of a hostPath volume that is a file rather than a directory. */
-final class BelowFile {
+final class SubPathOfFile {
   /** The hostPath types that are not directories (Kubernetes documentation, "Volumes"). */
   private static final Set<String> FILES =
       Set.of("File", "FileOrCreate", "Socket", "CharDevice", "BlockDevice");
 
-  private BelowFile() {}
+  private SubPathOfFile() {}
 
   static void check(Workload workload, Mount mount, Reporter reporter) {
     if (mount.subPath().isEmpty()) {

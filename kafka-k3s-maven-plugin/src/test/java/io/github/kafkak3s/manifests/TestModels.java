@@ -10,8 +10,8 @@ import java.util.Map;
 import java.util.TreeMap;
 
 /** Builds manifest models for tests. Unreadable manifests fail the test. */
-final class Observed {
-  private Observed() {}
+final class TestModels {
+  private TestModels() {}
 
   /** Builds the model of the single bundle in a test resource directory. */
   static ManifestModel directory(String resource) {

@@ -20,10 +20,10 @@ import java.util.Set;
 import org.junit.jupiter.api.Test;
 
 /** Tests the analysis of common styles of hand-written Kafka manifests. */
-class StylesTest {
+class HandWrittenManifestsTest {
   @Test
-  void apacheByEnvironment() {
-    ManifestModel bundle = Observed.yaml("""
+  void readsApacheImageConfigFromEnvironment() {
+    ManifestModel bundle = TestModels.yaml("""
         apiVersion: apps/v1
         kind: StatefulSet
         metadata: {name: kafka, namespace: shop}
@@ -80,8 +80,8 @@ class StylesTest {
   }
 
   @Test
-  void apacheWithNothingRunsItsStockFile() {
-    KafkaNode node = only(Observed.yaml(Observed.pod("apache/kafka:3.9.1", "")));
+  void apacheImageUsesDefaultFileWhenUnconfigured() {
+    KafkaNode node = only(TestModels.yaml(TestModels.pod("apache/kafka:3.9.1", "")));
     assertEquals(Optional.of(1), node.nodeId());
     assertEquals(Optional.of(1L), node.effective().number("offsets.topic.replication.factor"));
     assertEquals(
@@ -93,9 +93,9 @@ class StylesTest {
   }
 
   @Test
-  void apacheReadsItsMountedFileAndTheEnvironmentWins() {
+  void apacheEnvironmentOverridesMountedFile() {
     ManifestModel bundle =
-        Observed.yaml("""
+        TestModels.yaml("""
         apiVersion: v1
         kind: ConfigMap
         metadata: {name: conf}
@@ -106,7 +106,7 @@ class StylesTest {
             min.insync.replicas=2
             log.dirs=/var/lib/kafka/data/a
         ---
-        """ + Observed.pod("registry.lan:5000/mirror/apache/kafka:4.0", """
+        """ + TestModels.pod("registry.lan:5000/mirror/apache/kafka:4.0", """
             env: [{name: KAFKA_MIN_INSYNC_REPLICAS, value: "1"}]
             volumeMounts:
             - {name: c, mountPath: /mnt/shared/config/server.properties, subPath: server.properties}
@@ -127,9 +127,9 @@ class StylesTest {
   }
 
   @Test
-  void bitnamiByEnvironment() {
+  void readsBitnamiImageConfigFromEnvironment() {
     KafkaNode node =
-        only(Observed.yaml(Observed.pod("docker.io/bitnami/kafka:3.9.0-debian-12-r1", """
+        only(TestModels.yaml(TestModels.pod("docker.io/bitnami/kafka:3.9.0-debian-12-r1", """
             env:
             - {name: KAFKA_CFG_NODE_ID, value: "0"}
             - {name: KAFKA_CFG_PROCESS_ROLES, value: "controller,broker"}
@@ -151,15 +151,15 @@ class StylesTest {
   }
 
   @Test
-  void bitnamiFileWinsOverTheEnvironment() {
-    KafkaNode node = only(Observed.yaml("""
+  void bitnamiMountedFileOverridesEnvironment() {
+    KafkaNode node = only(TestModels.yaml("""
         apiVersion: v1
         kind: ConfigMap
         metadata: {name: conf}
         data:
           server.properties: "node.id=4\\nprocess.roles=broker\\nlog.dirs=/bitnami/kafka/data"
         ---
-        """ + Observed.pod("bitnamilegacy/kafka:3.7.0", """
+        """ + TestModels.pod("bitnamilegacy/kafka:3.7.0", """
             env:
             - {name: KAFKA_CFG_NODE_ID, value: "9"}
             - {name: KAFKA_KRAFT_CLUSTER_ID, value: abcdefghijklmnopqrstuv}
@@ -174,8 +174,9 @@ class StylesTest {
   }
 
   @Test
-  void commandLineWithOverrides() {
-    KafkaNode node = only(Observed.yaml("""
+  void appliesCommandLineOverrides() {
+    KafkaNode node =
+        only(TestModels.yaml("""
         apiVersion: v1
         kind: ConfigMap
         metadata: {name: conf}
@@ -186,7 +187,7 @@ class StylesTest {
             log.dirs=/data
             listeners=PLAINTEXT://:9092
         ---
-        """ + Observed.pod("confluentinc/cp-kafka:8.1.0", """
+        """ + TestModels.pod("confluentinc/cp-kafka:8.1.0", """
             command: [kafka-server-start, /conf/x/kafka.properties, --override, node.id=$(ID), --override, min.insync.replicas=2]
             env:
             - {name: ID, value: "5"}
@@ -197,15 +198,15 @@ class StylesTest {
     assertEquals(KafkaStart.By.COMMAND, node.start().by());
     assertEquals("4.1.2", node.release().version());
     assertEquals(Optional.of(5), node.nodeId());
-    assertEquals(OptionOrigin.ARGUMENT, node.idFact().orElseThrow().origin());
+    assertEquals(OptionOrigin.ARGUMENT, node.idOption().orElseThrow().origin());
     assertEquals(Optional.of("2"), node.effective().value("min.insync.replicas"));
     assertEquals(FormatCommand.By.NOTHING, node.format().by());
     assertEquals("/conf/x/kafka.properties", node.readFile().orElseThrow().path());
   }
 
   @Test
-  void whatTheBundleDoesNotHoldIsUnknown() {
-    ManifestModel bundle = Observed.yaml(Observed.pod("confluentinc/cp-kafka:8.1.0", """
+  void configIsIncompleteWhenEnvFromSecretIsMissing() {
+    ManifestModel bundle = TestModels.yaml(TestModels.pod("confluentinc/cp-kafka:8.1.0", """
             env: [{name: KAFKA_NODE_ID, value: "5"}]
             envFrom: [{secretRef: {name: elsewhere}}]
         """));
@@ -220,7 +221,7 @@ class StylesTest {
   }
 
   @Test
-  void providersAreResolvedOnlyWhereTheyAreConfigured() {
+  void resolvesEnvProviderOnlyWhenConfigured() {
     String manifests = """
         apiVersion: v1
         kind: ConfigMap
@@ -249,17 +250,17 @@ class StylesTest {
                 volumeMounts: [{name: c, mountPath: /conf}]
               volumes: [{name: c, configMap: {name: conf}}]
         """;
-    ManifestModel with = Observed.yaml(manifests.formatted("config.providers=env"));
+    ManifestModel with = TestModels.yaml(manifests.formatted("config.providers=env"));
     assertEquals(Optional.of("11"), with.nodes().get(1).effective().value("node.id"));
     assertEquals(Optional.of(10), with.nodes().get(0).nodeId());
-    ManifestModel without = Observed.yaml(manifests.formatted("num.partitions=1"));
+    ManifestModel without = TestModels.yaml(manifests.formatted("num.partitions=1"));
     assertEquals(Optional.empty(), without.nodes().get(1).effective().value("node.id"));
     assertEquals(Optional.of(11), without.nodes().get(1).nodeId());
   }
 
   @Test
-  void onlyNodesAreNodes() {
-    ManifestModel bundle = Observed.yaml("""
+  void ignoresJobsToolsAndKafkaConnect() {
+    ManifestModel bundle = TestModels.yaml("""
         apiVersion: batch/v1
         kind: Job
         metadata: {name: topics}
@@ -289,8 +290,8 @@ class StylesTest {
   }
 
   @Test
-  void zooKeeperEra() {
-    KafkaNode node = only(Observed.yaml(Observed.pod("confluentinc/cp-kafka:5.5.1", """
+  void recognizesZooKeeperModeBroker() {
+    KafkaNode node = only(TestModels.yaml(TestModels.pod("confluentinc/cp-kafka:5.5.1", """
             env:
             - {name: KAFKA_BROKER_ID, value: "3"}
             - {name: KAFKA_ZOOKEEPER_CONNECT, value: "zk:2181"}
@@ -304,8 +305,8 @@ class StylesTest {
   }
 
   @Test
-  void clustersAreToldApartByTheirQuorums() {
-    ManifestModel bundle = Observed.yaml(node("a", "1@a-0:9093,2@b-0:9093") + "---\n"
+  void separatesClustersByQuorumVoters() {
+    ManifestModel bundle = TestModels.yaml(node("a", "1@a-0:9093,2@b-0:9093") + "---\n"
         + node("b", "1@a-0:9093,2@b-0:9093") + "---\n" + node("other", "1@other-0:9093"));
     assertEquals(
         List.of(2, 1),
@@ -313,8 +314,8 @@ class StylesTest {
   }
 
   @Test
-  void whatAnOperatorMakesIsSaidToBeUnknown() {
-    ManifestModel bundle = Observed.yaml("""
+  void reportsOperatorResourcesAsUnresolved() {
+    ManifestModel bundle = TestModels.yaml("""
         apiVersion: kafka.strimzi.io/v1
         kind: Kafka
         metadata: {name: orders}
@@ -327,8 +328,8 @@ class StylesTest {
   }
 
   @Test
-  void aServiceOfOnePodLeadsToThatPod() {
-    ManifestModel bundle = Observed.yaml(node("a", "1@a-0:9093") + """
+  void perPodServiceSelectsOnlyItsPod() {
+    ManifestModel bundle = TestModels.yaml(node("a", "1@a-0:9093") + """
         ---
         apiVersion: v1
         kind: Service
@@ -371,8 +372,8 @@ class StylesTest {
   }
 
   @Test
-  void bitnamiTakesTheIdFromACommand() {
-    ManifestModel bundle = Observed.yaml("""
+  void evaluatesBitnamiNodeIdCommand() {
+    ManifestModel bundle = TestModels.yaml("""
         apiVersion: apps/v1
         kind: StatefulSet
         metadata: {name: kafka}

@@ -10,11 +10,11 @@ import java.util.Map;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
-class RefusalsTest {
+class DeniedClientsTest {
   private FakeCluster fake;
 
   @BeforeEach
-  void three() throws Exception {
+  void createThreeNodeCluster() throws Exception {
     fake = new FakeCluster(LocalBundles.golden("smallest").clusters().get(0), 500_000);
     fake.context
         .refusedClients()
@@ -37,14 +37,14 @@ class RefusalsTest {
   }
 
   @Test
-  void allAreRefused() throws Exception {
+  void passesWhenAllClientsAreRejected() throws Exception {
     assertEquals(List.of(), failures("SaslAuthenticationException", "TopicAuthorizationException"));
     assertEquals(
         ", and 2 clients without access rejected", new DeniedClients(fake.context).summary());
   }
 
   @Test
-  void whoIsLetInIsNamed() throws Exception {
+  void reportsClientThatWasAccepted() throws Exception {
     assertEquals(
         List.of(
             "a client connects to listener CLIENT with no ACL and is accepted instead of getting"
@@ -53,7 +53,7 @@ class RefusalsTest {
   }
 
   @Test
-  void anotherReasonIsNoRefusal() throws Exception {
+  void reportsUnexpectedException() throws Exception {
     assertEquals(
         List.of("a client connects to listener CLIENT with a wrong password and should get"
             + " SaslAuthenticationException, but gets TimeoutException: no"),
@@ -61,7 +61,7 @@ class RefusalsTest {
   }
 
   @Test
-  void noAnswerIsNoRefusal() throws Exception {
+  void reportsMissingResponse() throws Exception {
     fake.answer("refusal", arguments -> null);
     assertEquals(
         List.of(
@@ -73,7 +73,7 @@ class RefusalsTest {
   }
 
   @Test
-  void whereEverybodyMayComeNothingIsSaid() throws Exception {
+  void reportsNothingWithoutClientsToReject() throws Exception {
     fake.context.refusedClients().clear();
     assertEquals(List.of(), new DeniedClients(fake.context).failures("drill"));
     assertEquals("", new DeniedClients(fake.context).summary());

@@ -14,14 +14,14 @@ import java.util.concurrent.TimeUnit;
  * input closes, so it cannot outlive this JVM even after a crash. See
  * {@link io.github.kafkak3s.brokers.local.child.ParentWatch}.
  */
-final class Children implements AutoCloseable {
+final class ChildProcesses implements AutoCloseable {
   private static final long TIMEOUT_SECONDS = 30;
 
   /**
    * Environment variables that child processes inherit. They are needed for non-ASCII file names
    * and, on Windows, for networking.
    */
-  private static final Set<String> OF_THE_MACHINE =
+  private static final Set<String> INHERITED_VARIABLES =
       Set.of("LANG", "LC_ALL", "LC_CTYPE", "TZ", "SystemRoot", "SYSTEMROOT");
 
   private final Set<Process> running = ConcurrentHashMap.newKeySet();
@@ -56,7 +56,7 @@ final class Children implements AutoCloseable {
     if (isClosed) {
       throw new LocalException("The cluster is closed.");
     }
-    builder.environment().keySet().retainAll(OF_THE_MACHINE);
+    builder.environment().keySet().retainAll(INHERITED_VARIABLES);
     builder.environment().putAll(environment);
     try {
       Process process = builder.start();

@@ -32,9 +32,9 @@ import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Tests the small parsers that the manifest model is built from. */
-class PartsTest {
+class ManifestParsersTest {
   @Test
-  void nodesAreCounted() {
+  void parsesServerAndAgentCounts() {
     List<KubernetesNode> hosts = LintContext.parseNodes("servers=1, agents=2").orElseThrow();
     assertEquals(
         List.of("server-1", "agent-1", "agent-2"),
@@ -58,9 +58,9 @@ class PartsTest {
         "servers=99999",
         "servers=1,"
       })
-  void otherTextsAreNoNodes(String text) {
+  void rejectsMalformedNodeCounts(String text) {
     assertEquals(Optional.empty(), LintContext.parseNodes(text));
-    assertThrows(IllegalArgumentException.class, () -> LintContext.counted(-1, 0));
+    assertThrows(IllegalArgumentException.class, () -> LintContext.placeholderNodes(-1, 0));
   }
 
   @ParameterizedTest
@@ -87,7 +87,7 @@ class PartsTest {
     "confluentinc/cp-kafka:5.5.1, 3.9.2, false",
     "confluentinc/cp-kafka:latest, newest, false"
   })
-  void imagesTellTheirRelease(String image, String version, boolean isKnown) {
+  void derivesKafkaReleaseFromImageTag(String image, String version, boolean isKnown) {
     ImageRef reference = ImageRef.parse(image);
     ReleaseReader read = ReleaseReader.of(reference, Optional.empty());
     assertEquals(
@@ -97,7 +97,7 @@ class PartsTest {
   }
 
   @Test
-  void selectorsAreEvaluatedAsKubernetesDoes() {
+  void evaluatesLabelSelectorsLikeKubernetes() {
     Map<String, String> labels = Map.of("app", "kafka", "tier", "");
     assertTrue(selector("matchLabels: {app: kafka}").matches(labels));
     assertFalse(selector("matchLabels: {app: kafka, x: y}").matches(labels));
@@ -124,7 +124,7 @@ class PartsTest {
   }
 
   @Test
-  void referencesAreFound() {
+  void findsVariableReferencesInText() {
     assertEquals(
         List.of(
             new Reference("${A}", "", "A", 1),
@@ -139,7 +139,7 @@ class PartsTest {
   }
 
   @Test
-  void optionsAreMappedAsTheImagesDo() {
+  void mapsVariablesToPropertiesPerImage() {
     assertEquals(
         Optional.of("log.retention.bytes"), KafkaImage.APACHE.option("KAFKA_LOG_RETENTION_BYTES"));
     assertEquals(Optional.empty(), KafkaImage.APACHE.option("KAFKA_HEAP_OPTS"));
@@ -150,7 +150,7 @@ class PartsTest {
   }
 
   @Property
-  void everyOptionHasAVariableThatGivesIt(
+  void propertyNamesRoundTripThroughVariableNames(
       @ForAll @NotEmpty @CharRange(from = 'a', to = 'z') String first,
       @ForAll @NotEmpty @CharRange(from = 'a', to = 'z') String second) {
     for (String option :
@@ -165,8 +165,8 @@ class PartsTest {
   }
 
   @Test
-  void theKubeletExpandsOnlyWhatItKnows() {
-    ManifestModel bundle = Observed.yaml("""
+  void expandsOnlyPreviouslyDefinedVariables() {
+    ManifestModel bundle = TestModels.yaml("""
         apiVersion: v1
         kind: ConfigMap
         metadata: {name: all}
@@ -198,15 +198,16 @@ class PartsTest {
   }
 
   @Test
-  void secretsGiveTheirValuesAndAreMarked() {
-    ManifestModel bundle = Observed.yaml("""
+  void resolvesSecretVariablesAndMarksThemSecret() {
+    ManifestModel bundle =
+        TestModels.yaml("""
         apiVersion: v1
         kind: Secret
         metadata: {name: s}
         data: {id: cTFTaC05X0lTaWFfendHSU56UnZ5UQ==, broken: "%%%"}
         stringData: {plain: abc}
         ---
-        """ + Observed.pod("confluentinc/cp-kafka:8.1.0", """
+        """ + TestModels.pod("confluentinc/cp-kafka:8.1.0", """
             env:
             - {name: CLUSTER_ID, valueFrom: {secretKeyRef: {name: s, key: id}}}
             - {name: PLAIN, valueFrom: {secretKeyRef: {name: s, key: plain}}}
@@ -229,18 +230,18 @@ class PartsTest {
     "confluentinc/cp-kafka:7.6.1, 1",
     "own/broker:1, 1"
   })
-  void otherProgramsThatStartLikeKafkaAreNoNodes(String image, int nodes) {
+  void ignoresOtherConfluentImagesWithSameEntrypoint(String image, int nodes) {
     String direct = "    command: [/etc/confluent/docker/run]\n";
     String script = "    command: [bash, -c, 'export A=$(x); exec /etc/confluent/docker/run']\n";
-    assertEquals(nodes, Observed.yaml(Observed.pod(image, direct)).nodes().size());
-    assertEquals(nodes, Observed.yaml(Observed.pod(image, script)).nodes().size());
+    assertEquals(nodes, TestModels.yaml(TestModels.pod(image, direct)).nodes().size());
+    assertEquals(nodes, TestModels.yaml(TestModels.pod(image, script)).nodes().size());
   }
 
   @Test
-  void aWorkloadThatIsDefinedTwiceIsOne() {
-    String first = Observed.pod("apache/kafka:4.0.0", "");
-    String last = Observed.pod("apache/kafka:4.1.0", "");
-    ManifestModel model = Observed.yaml(first + "---\n" + last);
+  void usesLastDefinitionOfDuplicateWorkload() {
+    String first = TestModels.pod("apache/kafka:4.0.0", "");
+    String last = TestModels.pod("apache/kafka:4.1.0", "");
+    ManifestModel model = TestModels.yaml(first + "---\n" + last);
     assertEquals(
         List.of("4.1.0"),
         model.nodes().stream().map(node -> node.release().version()).toList());
@@ -260,8 +261,8 @@ class PartsTest {
     "confluentinc/cp-kafka:8.0.0, false",
     "confluentinc/cp-kafka:latest, false"
   })
-  void olderReleasesAreTold(String image, boolean isOlder) {
-    KafkaNode node = Observed.yaml(Observed.pod(image, "")).nodes().get(0);
+  void detectsReleasesOlderThanThreshold(String image, boolean isOlder) {
+    KafkaNode node = TestModels.yaml(TestModels.pod(image, "")).nodes().get(0);
     assertEquals(isOlder, node.isBefore(Threshold.CLUSTER_ID_AS_TEXT));
   }
 }

@@ -11,10 +11,10 @@ import java.util.stream.Collectors;
  * Writes the provisioner's scale-up state: the controllers and the replication factors of
  * undeclared topics.
  */
-final class GrowthState {
+final class ScaleUpState {
   private static final String JOINS = "controller.quorum.auto.join.enable";
 
-  private GrowthState() {}
+  private ScaleUpState() {}
 
   /**
    * Appends a line for each controller that may need to join, with its address unless it joins

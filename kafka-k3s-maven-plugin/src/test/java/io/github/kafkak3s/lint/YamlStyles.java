@@ -11,8 +11,8 @@ import java.util.Map;
 import java.util.stream.Collectors;
 
 /** Rewrites a YAML document in other common styles without changing its meaning. */
-final class OtherForm {
-  private OtherForm() {}
+final class YamlStyles {
+  private YamlStyles() {}
 
   /** Converts a document to a tree of maps and lists, preserving key order. */
   static Object tree(YamlNode node) {
@@ -22,7 +22,7 @@ final class OtherForm {
       return tree;
     }
     return node instanceof YamlList list
-        ? list.items().stream().map(OtherForm::tree).toList()
+        ? list.items().stream().map(YamlStyles::tree).toList()
         : YamlTrees.of(node);
   }
 
@@ -34,7 +34,9 @@ final class OtherForm {
           .collect(Collectors.joining(", ", "{", "}"));
     }
     if (node instanceof YamlList list) {
-      return list.items().stream().map(OtherForm::flow).collect(Collectors.joining(", ", "[", "]"));
+      return list.items().stream()
+          .map(YamlStyles::flow)
+          .collect(Collectors.joining(", ", "[", "]"));
     }
     return scalar((YamlScalar) node);
   }

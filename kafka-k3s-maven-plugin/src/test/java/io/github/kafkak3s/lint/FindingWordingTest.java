@@ -16,7 +16,7 @@ import org.junit.jupiter.params.provider.CsvSource;
  * Tests the wording of rules that have several consequences or help texts, and of the summary line
  * on fault tolerance.
  */
-class WordsOfCasesTest {
+class FindingWordingTest {
   @ParameterizedTest
   @CsvSource(delimiter = '|', textBlock = """
       KK2101 | bad-each-pod-its-own-voter | each pod leads a quorum of its own
@@ -29,7 +29,7 @@ class WordsOfCasesTest {
       KK5017 | bad-port-of-kafka-behind-traefik | advertise kafka.example.com:443
       KK6002 | bad-limit-of-a-topic | set retention.bytes=2576351232 and segment.bytes=858783744
       """)
-  void aFindingFitsItsCase(String id, String name, String words) throws IOException {
+  void consequenceAndHelpMatchTheCase(String id, String name, String words) throws IOException {
     Finding finding = RuleCases.of(id).get(name).findings().stream()
         .filter(each -> each.rule().id().equals(id))
         .findFirst()
@@ -52,12 +52,12 @@ class WordsOfCasesTest {
       apiVersion: apps/v1 | {apiVersion: networking.k8s.io/v1, kind: NetworkPolicy, metadata: {name: peers, namespace: events}, spec: {podSelector: {}, ingress: [{from: [{podSelector: {matchLabels: {app: kafka}}}]}]}}\\n---\\napiVersion: apps/v1 | does not serve all of its clients (KK5014)
       KAFKA_DEFAULT_REPLICATION_FACTOR, value: "3" | KAFKA_AUTO_CREATE_TOPICS_ENABLE, value: "false" | cannot tell which failures it survives: clients create the topics, and choose their replication factor
       """)
-  void theLastLineSaysWhatErrorsDo(String from, String to, String line) throws IOException {
+  void summaryLineStatesEffectOfErrors(String from, String to, String line) throws IOException {
     MutationBase base = MutationBase.read("pod-index");
     SortedMap<String, String> texts = new TreeMap<>(base.texts());
     texts.replaceAll((file, text) -> text.replace(from, to.replace("\\n", "\n")));
     LintRun run = new LintRun(ListedRule.all(), LocalDate.of(2027, 1, 1), Baseline.none(), false);
-    Bundles.judge(run, Bundles.of(texts, base.intent()), LintSettings.DEFAULT);
+    Bundles.lint(run, Bundles.of(texts, base.intent()), LintSettings.DEFAULT);
     String last =
         ProofText.lines(run.finish(LintSettings.DEFAULT).proofs().get(0)).get(0);
     assertEquals(line, last.replaceFirst(".*?controllers\\):? ", ""));

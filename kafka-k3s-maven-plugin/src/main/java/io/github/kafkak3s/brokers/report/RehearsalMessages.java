@@ -16,18 +16,18 @@ import java.util.List;
 import java.util.Optional;
 
 /** Rehearsal messages shared by the console output, the reports and the build failure. */
-public final class RehearsalWords {
+public final class RehearsalMessages {
   /** The issue tracker URL for reporting a disagreement with the model. */
   static final String ISSUES = Tool.HOME + "/issues";
 
   private static final int MAX_REASONS = 3;
 
-  private RehearsalWords() {}
+  private RehearsalMessages() {}
 
   /** Returns the reason for the verdict. */
   static String reason(Rehearsal rehearsal) {
     return switch (rehearsal.verdict()) {
-      case HOLDS -> whatHeld(rehearsal);
+      case HOLDS -> successSummary(rehearsal);
       case BROKEN -> String.join("; ", failures(rehearsal));
       case DISAGREES -> "nothing failed, but model and brokers disagree";
       case UNFINISHED -> "nothing has failed, but " + String.join("; ", failures(rehearsal));
@@ -47,11 +47,11 @@ public final class RehearsalWords {
   }
 
   /** Returns whether a step failed or did not finish. */
-  static boolean standsOut(StepResult step) {
+  static boolean isFailedOrUnfinished(StepResult step) {
     return step.outcome() == Outcome.FAILED || step.outcome() == Outcome.UNFINISHED;
   }
 
-  private static String whatHeld(Rehearsal rehearsal) {
+  private static String successSummary(Rehearsal rehearsal) {
     List<String> parts = new ArrayList<>();
     long skipped = rehearsal.steps().stream()
         .filter(step -> step.outcome() == Outcome.SKIPPED)
@@ -114,8 +114,8 @@ public final class RehearsalWords {
   /** Describes a disagreement between the model and the brokers. */
   static String disagreement(Prediction claim) {
     return claim.promise().word() + ", " + claim.event() + ": the model says \""
-        + said(claim.promise(), claim.model()) + "\", the brokers say \""
-        + said(claim.promise(), claim.observed()) + "\" (" + claim.figure() + ")";
+        + statusLabel(claim.promise(), claim.model()) + "\", the brokers say \""
+        + statusLabel(claim.promise(), claim.observed()) + "\" (" + claim.figure() + ")";
   }
 
   /** Returns the predictions that the brokers contradicted. */
@@ -126,7 +126,7 @@ public final class RehearsalWords {
   /**
    * Returns {@code holds}, {@code stops} or {@code loses} for a promise, or {@code ?} if unknown.
    */
-  static String said(Promise promise, Optional<Boolean> holds) {
+  static String statusLabel(Promise promise, Optional<Boolean> holds) {
     return holds
         .map(value -> value ? "holds" : promise == Promise.DURABILITY ? "loses" : "stops")
         .orElse("?");
@@ -176,7 +176,7 @@ public final class RehearsalWords {
   }
 
   /** Returns a value of a local change, masked if it contains a secret. */
-  static String shown(LocalChange replacement, String value) {
+  static String maskIfSecret(LocalChange replacement, String value) {
     if (SecretMask.mask(value, "", false).equals(value)) {
       String name = replacement.what() + "=";
       String line = SecretMask.mask(name + value, "", false);

@@ -8,12 +8,12 @@ import java.util.List;
  * The ACLs that Kafka Streams and Kafka Connect need internally, including for exactly-once
  * processing. Application topics are not covered. Read, write and delete imply describe.
  */
-final class ProgramPermissions {
+final class StreamsAndConnectAcls {
   private static final String TOPIC = "topic";
   private static final String GROUP = "group";
   private static final String TRANSACTIONAL_ID = "transactional-id";
 
-  private ProgramPermissions() {}
+  private StreamsAndConnectAcls() {}
 
   /**
    * Returns the ACLs of a Kafka Streams application, which creates its changelog and repartition

@@ -26,7 +26,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 
 /** Tests how hand-written manifests are converted to local pods. */
 @EnabledOnOs(value = OS.LINUX, disabledReason = "one loopback address per pod")
-class ForeignPodsTest {
+class ThirdPartyPodsTest {
   private static final String RELEASE = "4.0.2";
 
   @TempDir
@@ -79,8 +79,8 @@ class ForeignPodsTest {
   }
 
   @Test
-  void optionsOfTheEnvironmentBecomeAFile() throws Exception {
-    try (LocalCluster cluster = prepare(LocalBundles.foreign("environment"))) {
+  void writesEnvironmentSettingsToPropertiesFile() throws Exception {
+    try (LocalCluster cluster = prepare(LocalBundles.handWritten("environment"))) {
       assertEquals(3, cluster.pods().size());
       assertOptions(cluster);
       LocalPod pod = cluster.pods().get(1);
@@ -98,8 +98,8 @@ class ForeignPodsTest {
   }
 
   @Test
-  void optionsThatAScriptWritesBecomeAFile() throws Exception {
-    try (LocalCluster cluster = prepare(LocalBundles.foreign("script"))) {
+  void writesScriptSettingsToPropertiesFile() throws Exception {
+    try (LocalCluster cluster = prepare(LocalBundles.handWritten("script"))) {
       assertOptions(cluster);
       FormatStep format = cluster.pods().get(2).plan().format();
       assertTrue(format.command().contains("kafka.tools.StorageTool"), format::toString);
@@ -109,8 +109,8 @@ class ForeignPodsTest {
   }
 
   @Test
-  void mountedFileStaysVerbatimAndItsVariablesAreHandedOn() throws Exception {
-    ManifestModel bundle = LocalBundles.foreign("file");
+  void keepsMountedFileVerbatimAndPassesItsVariables() throws Exception {
+    ManifestModel bundle = LocalBundles.handWritten("file");
     KafkaNode node = bundle.nodes().get(0);
     String verbatim = node.readFile().orElseThrow().text().text().known().orElseThrow();
     try (LocalCluster cluster = prepare(bundle)) {
@@ -134,8 +134,8 @@ class ForeignPodsTest {
   }
 
   @Test
-  void chosenNumbersOfKafkasOwnPartitionsStay() throws Exception {
-    ManifestModel bundle = LocalBundles.foreign(
+  void keepsExplicitInternalTopicPartitionCounts() throws Exception {
+    ManifestModel bundle = LocalBundles.handWritten(
         "script",
         directory.resolve("bundle"),
         "num.partitions=6",
@@ -149,10 +149,10 @@ class ForeignPodsTest {
   }
 
   @Test
-  void quorumThatIsWrittenToTheDisksIsFoldedAndNotMoved() throws Exception {
+  void initialControllersRequireOwnAddressesOrSingleNode() throws Exception {
     String controllers =
         "0@events-0.events-peers.streaming.svc.cluster.local:9093:" + "q3mBf0RzTkSVh7nXw2LdYA";
-    ManifestModel bundle = LocalBundles.foreign(
+    ManifestModel bundle = LocalBundles.handWritten(
         "script",
         directory.resolve("bundle"),
         "--cluster-id \"$CLUSTER_ID\"",
@@ -176,8 +176,8 @@ class ForeignPodsTest {
   }
 
   @Test
-  void fileThatIsMountedBySubPathIsOneFileOfItsDirectory() throws Exception {
-    ManifestModel bundle = LocalBundles.foreign(
+  void supportsConfigFileMountedWithSubPath() throws Exception {
+    ManifestModel bundle = LocalBundles.handWritten(
         "file",
         directory.resolve("bundle"),
         "mountPath: /etc/events\n",
@@ -193,8 +193,8 @@ class ForeignPodsTest {
   }
 
   @Test
-  void addressOfThePodIsKnown() throws Exception {
-    ManifestModel bundle = LocalBundles.foreign(
+  void resolvesPodIpFieldRef() throws Exception {
+    ManifestModel bundle = LocalBundles.handWritten(
         "environment", directory.resolve("bundle"), "        - name: CLUSTER_ID\n", """
                 - name: POD_IP
                   valueFrom:
@@ -213,8 +213,8 @@ class ForeignPodsTest {
   }
 
   @Test
-  void addressThatAScriptAsksForIsThatOfThePod() throws Exception {
-    ManifestModel bundle = LocalBundles.foreign(
+  void usesPodAddressForHostComputedByScript() throws Exception {
+    ManifestModel bundle = LocalBundles.handWritten(
         "script", directory.resolve("bundle"), "CLIENT://${host}:", "CLIENT://$(own-address):");
     try (LocalCluster cluster = prepare(bundle)) {
       LocalPod pod = cluster.pods().get(2);
@@ -227,8 +227,8 @@ class ForeignPodsTest {
   }
 
   @Test
-  void unknownIdIsRefusedWithItsPlace() throws Exception {
-    String message = refusal(LocalBundles.foreign(
+  void rejectsUnknownNodeIdWithSourceLocation() throws Exception {
+    String message = refusal(LocalBundles.handWritten(
         "environment",
         directory.resolve("bundle"),
         "metadata.labels['apps.kubernetes.io/pod-index']",
@@ -238,8 +238,8 @@ class ForeignPodsTest {
   }
 
   @Test
-  void unknownValueIsRefusedWithItsPlace() throws Exception {
-    String message = refusal(LocalBundles.foreign(
+  void rejectsUnknownValueWithSourceLocation() throws Exception {
+    String message = refusal(LocalBundles.handWritten(
         "environment",
         directory.resolve("bundle"),
         "        - name: KAFKA_NUM_PARTITIONS\n          value: \"6\"\n",
@@ -255,8 +255,8 @@ class ForeignPodsTest {
   }
 
   @Test
-  void unknownStartIsRefusedWithItsPlace() throws Exception {
-    String message = refusal(LocalBundles.foreign(
+  void rejectsUnknownStartCommandWithSourceLocation() throws Exception {
+    String message = refusal(LocalBundles.handWritten(
         "environment",
         directory.resolve("bundle"),
         "docker.io/apache/kafka:",
@@ -267,8 +267,8 @@ class ForeignPodsTest {
   }
 
   @Test
-  void nameThatNoPathHasIsRefusedWithItsPlace() throws Exception {
-    String message = refusal(LocalBundles.foreign(
+  void rejectsVolumeNameThatIsNotAValidPath() throws Exception {
+    String message = refusal(LocalBundles.handWritten(
         "environment",
         directory.resolve("bundle"),
         "name: data\n          mountPath:",
@@ -280,8 +280,8 @@ class ForeignPodsTest {
   }
 
   @Test
-  void aNameThatLeadsElsewhereIsRefusedWithItsPlace() throws Exception {
-    String message = refusal(LocalBundles.foreign(
+  void rejectsPathTraversalInWorkloadName() throws Exception {
+    String message = refusal(LocalBundles.handWritten(
         "environment",
         directory.resolve("bundle"),
         "kind: StatefulSet\nmetadata:\n  name: events\n",
@@ -293,18 +293,18 @@ class ForeignPodsTest {
   }
 
   @Test
-  void refusedClusterLeavesItsDirectoryToTheNextOne() throws Exception {
-    refusal(LocalBundles.foreign(
+  void releasesDirectoryWhenPreparationFails() throws Exception {
+    refusal(LocalBundles.handWritten(
         "environment",
         directory.resolve("bundle"),
         "docker.io/apache/kafka:",
         "example.org/own/kafka:"));
-    prepare(LocalBundles.foreign("environment")).close();
+    prepare(LocalBundles.handWritten("environment")).close();
   }
 
   @Test
-  void heapAgentsAndCollectorsAreReplacedAndListed() throws Exception {
-    ManifestModel bundle = LocalBundles.foreign(
+  void replacesAndReportsHeapAgentAndGcOptions() throws Exception {
+    ManifestModel bundle = LocalBundles.handWritten(
         "environment", directory.resolve("bundle"), "        - name: KAFKA_HEAP_OPTS\n", """
                 - name: KAFKA_JVM_PERFORMANCE_OPTS
                   value: -server -XX:+UseG1GC -Dorg.example.a=1
@@ -334,8 +334,8 @@ class ForeignPodsTest {
   }
 
   @Test
-  void heapThatIsTooSmallStaysTooSmall() throws Exception {
-    ManifestModel bundle = LocalBundles.foreign(
+  void keepsBundleHeapBelowLocalDefault() throws Exception {
+    ManifestModel bundle = LocalBundles.handWritten(
         "environment", directory.resolve("bundle"), "-Xms1g -Xmx1g", "-Xms64m -Xmx160m");
     try (LocalCluster cluster = prepare(bundle)) {
       assertTrue(cluster.pods().get(0).plan().command().contains("-Xmx160m"));
@@ -344,8 +344,8 @@ class ForeignPodsTest {
   }
 
   @Test
-  void largeCleanerGetsTheHeapThatItTakes() throws Exception {
-    ManifestModel bundle = LocalBundles.foreign(
+  void increasesHeapForLargeLogCleanerBuffer() throws Exception {
+    ManifestModel bundle = LocalBundles.handWritten(
         "environment", directory.resolve("bundle"), "        - name: KAFKA_HEAP_OPTS\n", """
                 - name: KAFKA_LOG_CLEANER_DEDUPE_BUFFER_SIZE
                   value: "536870912"
@@ -357,7 +357,7 @@ class ForeignPodsTest {
   }
 
   private String refusal(String heap, Addressing addressing) {
-    ManifestModel bundle = LocalBundles.foreign("environment");
+    ManifestModel bundle = LocalBundles.handWritten("environment");
     LocalSettings settings =
         new LocalSettings(directory.resolve("local"), addressing, Optional.of(heap), false);
     return assertThrows(
@@ -368,7 +368,7 @@ class ForeignPodsTest {
   }
 
   @Test
-  void heapThatNoMachineHasIsRefused() {
+  void rejectsHeapLargerThanAvailableMemory() {
     String message = refusal("9999999g", Addressing.OWN_ADDRESSES);
     assertTrue(message.startsWith("The cluster needs about 6442451"), message);
     assertTrue(message.contains("a smaller heap (kafka-k3s.rehearse.heap;"), message);
@@ -379,7 +379,7 @@ class ForeignPodsTest {
   }
 
   @Test
-  void heapThatNoBrokerStartsWithIsRefused() {
+  void rejectsHeapTooSmallForLogCleaner() {
     assertEquals(
         "kafka-k3s.local.heap: \"128m\" is too small for events-0, whose log cleaner takes 128 MiB"
             + " when it starts (log.cleaner.dedupe.buffer.size). Give it 256m, or omit the"
@@ -390,8 +390,8 @@ class ForeignPodsTest {
   }
 
   @Test
-  void whatIsNotRunIsSaid() throws Exception {
-    ManifestModel bundle = LocalBundles.foreign(
+  void reportsSkippedSidecarContainer() throws Exception {
+    ManifestModel bundle = LocalBundles.handWritten(
         "environment",
         directory.resolve("bundle"),
         "      - name: kafka\n        image: docker.io/apache",
@@ -406,8 +406,8 @@ class ForeignPodsTest {
   }
 
   @Test
-  void listenerForOutsideIsLeftOutAndClientsUseThatOfTheBrokers() throws Exception {
-    ManifestModel bundle = LocalBundles.foreign(
+  void fallsBackToInterBrokerListenerWhenClientListenerIsExternal() throws Exception {
+    ManifestModel bundle = LocalBundles.handWritten(
         "environment",
         directory.resolve("bundle"),
         "CLIENT://$(POD_NAME).events-peers.streaming.svc.cluster.local:9092",
@@ -436,7 +436,8 @@ class ForeignPodsTest {
     "CONTROLLER://localhost:9093, 1@localhost:9093, true",
     "CONTROLLER://127.0.0.1:9093, 1@[::1]:9093, true"
   })
-  void localhostIsThePodItself(String listener, String voter, boolean isPrivate) throws Exception {
+  void resolvesLocalhostToOwnPod(String listener, String voter, boolean isPrivate)
+      throws Exception {
     ManifestModel bundle = LocalBundles.changed(
         Map.of("one-node.yaml", Files.readString(CaseFiles.group("lint/bases/one-node.yaml"))),
         directory.resolve("bundle"),
@@ -464,8 +465,8 @@ class ForeignPodsTest {
   }
 
   @Test
-  void namesOfOutsideLeadToThePodThatAloneHasThem() throws Exception {
-    ManifestModel bundle = LocalBundles.foreign(
+  void resolvesExternalNameAdvertisedBySinglePod() throws Exception {
+    ManifestModel bundle = LocalBundles.handWritten(
         "environment",
         directory.resolve("bundle"),
         "CLIENT://$(POD_NAME).events-peers.streaming.svc.cluster.local:9092",
@@ -479,8 +480,8 @@ class ForeignPodsTest {
   }
 
   @Test
-  void nameOfTheClusterThatLeadsNowhereIsLeftToTheClientsToSee() throws Exception {
-    ManifestModel bundle = LocalBundles.foreign(
+  void leavesWrongClusterDnsNameUnresolved() throws Exception {
+    ManifestModel bundle = LocalBundles.handWritten(
         "environment",
         directory.resolve("bundle"),
         "CLIENT://$(POD_NAME).events-peers.streaming.svc.cluster.local:9092",
@@ -497,7 +498,7 @@ class ForeignPodsTest {
   }
 
   @Test
-  void goldenBundlesAreAllPrepared() throws Exception {
+  void preparesGoldenBundles() throws Exception {
     for (String name : List.of(
         "confluent-image",
         "dedicated",
@@ -513,7 +514,7 @@ class ForeignPodsTest {
           assertTrue(pod.plan().disks().stream()
               .allMatch(disk -> disk.startsWith(pod.plan().directory().resolve("volumes"))));
           assertEquals(pod.node().logDirectories().size(), pod.plan().disks().size(), pod::name);
-          assertTrue(pod.plan().format().isOfEveryStart(), name);
+          assertTrue(pod.plan().format().runsOnEveryStart(), name);
         }
       }
     }

@@ -27,8 +27,8 @@ import java.util.stream.Stream;
  * them. Checks that unsupported pods produce an error message and that nothing is written outside
  * the working directory.
  */
-final class AnyPods {
-  private static final int MOST_PODS = 12;
+final class PodsFuzzTarget {
+  private static final int MAX_PODS = 12;
 
   private final OptionCatalogues catalogues = new OptionCatalogues();
   private final ManifestInputs inputs = new ManifestInputs();
@@ -39,7 +39,7 @@ final class AnyPods {
    *
    * @param parent an empty working directory
    */
-  AnyPods(Path parent) throws IOException {
+  PodsFuzzTarget(Path parent) throws IOException {
     this.parent = parent;
   }
 
@@ -47,13 +47,13 @@ final class AnyPods {
   void prepare(byte[] bytes) throws IOException {
     ManifestInput input = inputs.of(bytes);
     Path manifests = Files.createDirectories(parent.resolve("manifests"));
-    AnyLint.write(input, manifests);
+    LintFuzzTarget.write(input, manifests);
     Findings ignored = new Findings();
     for (ManifestSource source : ManifestSource.find(manifests, "", ignored)) {
       ManifestSet set = source.read(ignored);
-      ManifestModel bundle = ManifestModel.of(set, input.intent(), catalogues);
+      ManifestModel bundle = ManifestModel.of(set, input.context(), catalogues);
       for (KafkaCluster cluster : bundle.clusters()) {
-        if (cluster.nodes().size() <= MOST_PODS) {
+        if (cluster.nodes().size() <= MAX_PODS) {
           prepare(bundle, cluster, input.output());
         }
       }
@@ -82,7 +82,7 @@ final class AnyPods {
 
   /** Writes the files generated from a fuzz input. */
   void write(byte[] bytes, Path directory) throws IOException {
-    AnyLint.write(inputs.of(bytes), directory);
+    LintFuzzTarget.write(inputs.of(bytes), directory);
   }
 
   private List<String> names() throws IOException {

@@ -19,7 +19,7 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 
 /** Tests which objects from sibling directories are added to a bundle. */
-class NeighboursTest {
+class SiblingBundlesTest {
   private static final String PODS = """
       apiVersion: apps/v1
       kind: StatefulSet
@@ -71,7 +71,7 @@ class NeighboursTest {
   }
 
   @Test
-  void aDirectoryForEachKindIsOneDeployment() throws IOException {
+  void combinesPerKindDirectories() throws IOException {
     write("configmaps/a.yaml", CONFIG);
     write("policies/a.yaml", POLICY + "---\n" + object("ConfigMap", "other"));
     write("services/a.json", """
@@ -89,7 +89,7 @@ class NeighboursTest {
   }
 
   @Test
-  void eachDeploymentHasItsOwn() throws IOException {
+  void importsObjectsFromNearestDirectory() throws IOException {
     for (String name : List.of("dev", "prod")) {
       write(name + "/statefulsets/a.yaml", PODS);
       write(name + "/configmaps/a.yaml", CONFIG);
@@ -105,7 +105,7 @@ class NeighboursTest {
   }
 
   @Test
-  void whatStandsAboveIsForAllBelow() throws IOException {
+  void appliesParentDirectoryPolicyToSubdirectories() throws IOException {
     write("policy.yaml", POLICY);
     write("web.yaml", PODS.replace("kafka", "web").replace("env}", "web}"));
     write("kafka/a.yaml", PODS + "---\n" + CONFIG + "---\n" + object("Service", "kafka"));
@@ -113,7 +113,7 @@ class NeighboursTest {
   }
 
   @Test
-  void otherNamespacesAndCompleteExamplesAreLeftAlone() throws IOException {
+  void importsOnlyMatchingObjectsThatBundleLacks() throws IOException {
     String whole = PODS + "---\n" + CONFIG + "---\n" + object("Service", "kafka");
     write("one/a.yaml", whole);
     write("two/a.yaml", whole.replace("{name: kafka}", "{name: kafka, namespace: two}"));

@@ -11,8 +11,8 @@ import java.util.TreeSet;
  * Lists the security exposures of a bundle, such as plaintext listeners. Applying a help text must
  * not add any.
  */
-final class OpenDoors {
-  private OpenDoors() {}
+final class SecurityExposures {
+  private SecurityExposures() {}
 
   static Set<String> of(RuleCase ruleCase) {
     ManifestModel bundle = Bundles.of(ruleCase.texts(), ruleCase.intent()).bundle();

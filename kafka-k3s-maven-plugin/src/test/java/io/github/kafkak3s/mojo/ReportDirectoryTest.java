@@ -11,7 +11,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Tests that modules sharing a report directory do not overwrite each other's reports. */
-class NamedDirectoryTest {
+class ReportDirectoryTest {
   @TempDir
   Path root;
 
@@ -29,7 +29,7 @@ class NamedDirectoryTest {
   }
 
   @Test
-  void eachModuleHasADirectoryInOneThatAllWereGiven() {
+  void sharedDirectoryGetsSubdirectoryPerModule() {
     MavenProject shop = module("shop", "shop", "");
     MavenProject orders = module("shop", "orders", "orders");
     MavenProject billing = module("shop", "billing", "billing");
@@ -40,14 +40,14 @@ class NamedDirectoryTest {
   }
 
   @Test
-  void modulesOfOneNameAreToldApartByTheirGroups() {
+  void addsGroupIdWhenArtifactIdsCollide() {
     List<MavenProject> all = List.of(module("a", "kafka", "a"), module("b", "kafka", "b"));
     assertEquals(root.resolve("out/a.kafka"), ReportDirectory.of(all, all.get(0), file("out")));
     assertEquals(root.resolve("out/b.kafka"), ReportDirectory.of(all, all.get(1), file("out")));
   }
 
   @Test
-  void directoryThatNobodyElseWasGivenIsTakenAsItIs() {
+  void unsharedDirectoryIsUsedDirectly() {
     MavenProject shop = module("shop", "shop", "");
     MavenProject orders = module("shop", "orders", "orders");
     assertEquals(root.resolve("out"), ReportDirectory.of(List.of(shop), shop, file("out")));

@@ -64,7 +64,7 @@ import tools.jackson.databind.ObjectMapper;
  * Checks that every finding has a message and a valid source location, and that every report is
  * well-formed.
  */
-final class AnyLint {
+final class LintFuzzTarget {
   private static final LocalDate TODAY = LocalDate.of(2026, 11, 24);
   private static final Tool TOOL = new Tool("1.2.3", "", "", "");
   private static final List<ReportFormat> FORMATS = List.of(ReportFormat.values());
@@ -80,7 +80,7 @@ final class AnyLint {
   private final TextMutator baselines = new TextMutator(
       List.of("0123456789abcdef0123456789abcdef KK1001 a\n", "# a\n"), OddValues.WORDS);
 
-  AnyLint() throws IOException {
+  LintFuzzTarget() throws IOException {
     for (Path directory : CaseFiles.cases("bundles")) {
       kafkaFiles.add(Files.readString(directory.resolve("kafka.yaml")));
     }
@@ -94,15 +94,15 @@ final class AnyLint {
       Path directory = memory.getPath("/manifests");
       write(input, directory);
       LintRun run = run(Baseline.none());
-      SortedMap<String, String> texts = judge(run, directory, input);
-      reported(run, texts, input.settings(), Set.of(input.output() % OUTPUTS));
+      SortedMap<String, String> texts = lintBundles(run, directory, input);
+      finishAndVerify(run, texts, input.settings(), Set.of(input.output() % OUTPUTS));
       if (input.baseline().isPresent()) {
         String text =
             baselines.mutated(run.baselineText("", "./"), input.baseline().get());
         LintRun next = run(Baseline.parse("baseline", text, "./"));
-        texts = judge(next, directory, input);
+        texts = lintBundles(next, directory, input);
         texts.put("baseline", text);
-        reported(next, texts, input.settings(), Set.of(CONSOLE));
+        finishAndVerify(next, texts, input.settings(), Set.of(CONSOLE));
       }
     }
   }
@@ -120,12 +120,12 @@ final class AnyLint {
     }
   }
 
-  private SortedMap<String, String> judge(LintRun run, Path directory, ManifestInput input) {
-    return judge(run, directory, input.intent(), input.settings());
+  private SortedMap<String, String> lintBundles(LintRun run, Path directory, ManifestInput input) {
+    return lintBundles(run, directory, input.context(), input.settings());
   }
 
   /** Lints every bundle in a directory tree and returns the file contents. */
-  private SortedMap<String, String> judge(
+  private SortedMap<String, String> lintBundles(
       LintRun run, Path directory, LintContext intent, LintSettings settings) {
     Findings unreadable = new Findings();
     SortedMap<String, String> texts = new TreeMap<>();
@@ -146,9 +146,9 @@ final class AnyLint {
   /** Lints a directory of manifests, and writes every report. */
   LintReport lintManifests(Path directory, LintContext intent) {
     LintRun run = run(Baseline.none());
-    SortedMap<String, String> texts = judge(run, directory, intent, LintSettings.DEFAULT);
+    SortedMap<String, String> texts = lintBundles(run, directory, intent, LintSettings.DEFAULT);
     Set<Integer> all = IntStream.range(0, OUTPUTS).boxed().collect(Collectors.toSet());
-    return reported(run, texts, LintSettings.DEFAULT, all);
+    return finishAndVerify(run, texts, LintSettings.DEFAULT, all);
   }
 
   /** A mutated kafka.yaml and the selected report format. */
@@ -177,7 +177,7 @@ final class AnyLint {
       Findings findings = new Findings();
       Optional<Compilation> compilation = KafkaCompiler.compile(base, file, findings);
       assertEquals(compilation.isEmpty(), findings.hasErrors());
-      findings.sorted().forEach(AnyLint::hasText);
+      findings.sorted().forEach(LintFuzzTarget::assertHasMessage);
       if (compilation.isPresent()) {
         lint(compilation.get(), input.text(), input.output());
       }
@@ -195,20 +195,20 @@ final class AnyLint {
       assertEquals(List.of(), faults.sorted());
       texts.putAll(set.texts());
       ManifestModel observation = ManifestModel.of(set, LintContexts.of(file), catalogues);
-      Bundles.judge(
+      Bundles.lint(
           run,
           new LintInput(observation, faults.sorted()),
           LintContexts.settings(file.spec()),
           LintContexts.origin(compilation, bundle, "deploy"));
     }
-    reported(run, texts, LintSettings.DEFAULT, Set.of(output % OUTPUTS));
+    finishAndVerify(run, texts, LintSettings.DEFAULT, Set.of(output % OUTPUTS));
   }
 
   private static LintRun run(Baseline baseline) {
     return new LintRun(ListedRule.all(), TODAY, baseline, true);
   }
 
-  private LintReport reported(
+  private LintReport finishAndVerify(
       LintRun run, SortedMap<String, String> texts, LintSettings settings, Set<Integer> outputs) {
     LintReport report = run.finish(settings);
     Map<String, Integer> lines = new HashMap<>();
@@ -217,7 +217,7 @@ final class AnyLint {
     // Rule overrides and guarantees are located in kafka.yaml, which this input does not include.
     lines.putIfAbsent("kafka.yaml", 1);
     for (Finding finding : report.findings()) {
-      hasText(finding);
+      assertHasMessage(finding);
       Place place = finding.place();
       assertTrue(place.line() <= lines.getOrDefault(place.file(), -1), finding::toString);
     }
@@ -228,30 +228,32 @@ final class AnyLint {
   /** Writes the selected output: a report, the console lines or the GitHub annotations. */
   private void write(int output, LintReport report, SortedMap<String, String> texts) {
     if (output < FORMATS.size()) {
-      wellFormed(FORMATS.get(output), FORMATS.get(output).write(report, TOOL));
+      assertWellFormed(FORMATS.get(output), FORMATS.get(output).write(report, TOOL));
     } else if (output == CONSOLE) {
       for (boolean showsAll : new boolean[] {true, false}) {
         new LintConsole(report, "", file -> Optional.ofNullable(texts.get(file)), showsAll, "")
             .lines()
-            .forEach(line -> isOneLine(line.text()));
+            .forEach(line -> assertSingleLine(line.text()));
       }
-      report.proofs().forEach(proof -> ProofText.lines(proof).forEach(AnyLint::isOneLine));
+      report
+          .proofs()
+          .forEach(proof -> ProofText.lines(proof).forEach(LintFuzzTarget::assertSingleLine));
       SuppressionHint.lines(report, "");
     } else {
-      GitHubCommands.lines(report, TOOL).forEach(AnyLint::isOneLine);
+      GitHubCommands.lines(report, TOOL).forEach(LintFuzzTarget::assertSingleLine);
     }
   }
 
-  private static void isOneLine(String line) {
+  private static void assertSingleLine(String line) {
     assertTrue(line.chars().noneMatch(Character::isISOControl), line);
   }
 
-  private static void hasText(Finding finding) {
+  private static void assertHasMessage(Finding finding) {
     assertFalse(finding.message().isBlank());
     assertTrue(finding.message().chars().noneMatch(Character::isISOControl), finding::toString);
   }
 
-  private void wellFormed(ReportFormat format, String text) {
+  private void assertWellFormed(ReportFormat format, String text) {
     if (!text.startsWith("<")) {
       json.readTree(text);
       return;

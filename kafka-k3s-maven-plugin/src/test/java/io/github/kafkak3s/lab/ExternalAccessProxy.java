@@ -21,7 +21,7 @@ import java.util.Map;
  * LoadBalancer Services and of Traefik, and forwards connections to the selected pods. One loopback
  * address represents all Kubernetes nodes.
  */
-final class Doors implements AutoCloseable {
+final class ExternalAccessProxy implements AutoCloseable {
   /**
    * The port of Traefik's {@code websecure} entry point. K3s uses 443, which would require root.
    */
@@ -31,7 +31,7 @@ final class Doors implements AutoCloseable {
   private static final String POD = "statefulset.kubernetes.io/pod-name";
 
   /** The maximum size of the first TLS record, including its header. */
-  private static final int LONGEST_GREETING = (1 << 14) + 5;
+  private static final int MAX_CLIENT_HELLO_BYTES = (1 << 14) + 5;
 
   /**
    * The offset of the session ID in a ClientHello: two headers, the version and the random bytes.
@@ -41,18 +41,18 @@ final class Doors implements AutoCloseable {
   private final EmittedCluster cluster;
   private final Map<String, Integer> ports = new HashMap<>();
   private final Map<String, Target> services = new HashMap<>();
-  private final List<ServerSocket> doors = new ArrayList<>();
+  private final List<ServerSocket> serverSockets = new ArrayList<>();
 
   /** A target port on any of the given pods. */
   private record Target(Collection<BareNode> pods, int port) {}
 
   /** Chooses the target of a connection, reading the TLS ClientHello if necessary. */
-  private interface Way {
+  private interface Router {
     Target of(InputStream greeting) throws IOException;
   }
 
   /** Opens the external ports of a cluster. */
-  Doors(EmittedCluster cluster) throws IOException {
+  ExternalAccessProxy(EmittedCluster cluster) throws IOException {
     this.cluster = cluster;
     for (YamlNode set : cluster.objects("StatefulSet")) {
       YamlNode container = set.itemsAt("spec", "template", "spec", "containers").get(0);
@@ -76,7 +76,7 @@ final class Doors implements AutoCloseable {
     for (YamlNode routes : cluster.objects("IngressRouteTCP")) {
       if (routes.textAt("spec", "entryPoints", "0").equals("websecure")
           && routes.textAt("spec", "tls", "passthrough").equals("true")) {
-        open(Integer.toString(WEB_SECURE), greeting -> route(routes, greetedName(greeting)));
+        open(Integer.toString(WEB_SECURE), greeting -> route(routes, sniHostName(greeting)));
       }
     }
   }
@@ -98,7 +98,7 @@ final class Doors implements AutoCloseable {
   }
 
   /** Returns the SNI host name from a ClientHello (RFC 8446 section 4.1.2, RFC 6066 section 3). */
-  private static String greetedName(InputStream greeting) throws IOException {
+  private static String sniHostName(InputStream greeting) throws IOException {
     DataInputStream in = new DataInputStream(greeting);
     in.skipNBytes(BEFORE_SESSION);
     in.skipNBytes(in.readUnsignedByte());
@@ -121,22 +121,22 @@ final class Doors implements AutoCloseable {
     return List.of(ADDRESS + " " + String.join(" ", names));
   }
 
-  private void open(String port, Way way) throws IOException {
+  private void open(String port, Router way) throws IOException {
     ServerSocket door =
         new ServerSocket(Integer.parseInt(port), 50, InetAddress.getByName(ADDRESS));
-    doors.add(door);
+    serverSockets.add(door);
     start(() -> {
       while (true) {
         Socket client = door.accept();
-        start(() -> handOn(client, way));
+        start(() -> forward(client, way));
       }
     });
   }
 
-  private static void handOn(Socket client, Way way) throws IOException {
+  private static void forward(Socket client, Router way) throws IOException {
     try (client) {
       InputStream in = new BufferedInputStream(client.getInputStream());
-      in.mark(LONGEST_GREETING);
+      in.mark(MAX_CLIENT_HELLO_BYTES);
       Target target = way.of(in);
       in.reset();
       try (Socket broker = connect(target)) {
@@ -187,7 +187,7 @@ final class Doors implements AutoCloseable {
 
   @Override
   public void close() throws IOException {
-    for (ServerSocket door : doors) {
+    for (ServerSocket door : serverSockets) {
       door.close();
     }
   }

@@ -10,7 +10,7 @@ import java.util.ArrayList;
 import java.util.List;
 
 /** Mutates shell scripts from the corpus and evaluates them. */
-final class AnyScript {
+final class ScriptFuzzTarget {
   /** Shell tokens for the mutator to insert. */
   private static final List<String> TOKENS = List.of(
       "if ",
@@ -130,7 +130,7 @@ final class AnyScript {
   private final List<String> scripts = new ArrayList<>();
   private final TextMutator mutator;
 
-  AnyScript() throws IOException {
+  ScriptFuzzTarget() throws IOException {
     for (String script : ShellCorpusTest.scripts()) {
       scripts.add(Files.readString(CaseFiles.group("shell").resolve(script)));
     }
@@ -138,7 +138,7 @@ final class AnyScript {
   }
 
   /** Evaluates the mutated script generated from a fuzz input. */
-  void follow(byte[] bytes) {
+  void evaluate(byte[] bytes) {
     HostileScriptsTest.follow(script(bytes));
   }
 

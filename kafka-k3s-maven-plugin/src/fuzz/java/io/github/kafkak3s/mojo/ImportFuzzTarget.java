@@ -23,8 +23,8 @@ import org.apache.maven.plugin.logging.SystemStreamLog;
  * Checks that importing arbitrary manifests produces a kafka.yaml that is valid YAML and has no
  * control characters.
  */
-final class AnyImport {
-  private final AnyLint manifests = new AnyLint();
+final class ImportFuzzTarget {
+  private final LintFuzzTarget manifests = new LintFuzzTarget();
   private final List<String> strimzi = new ArrayList<>();
   private final TextMutator mutator;
   private final Path parent;
@@ -34,7 +34,7 @@ final class AnyImport {
    *
    * @param parent an empty working directory
    */
-  AnyImport(Path parent) throws IOException {
+  ImportFuzzTarget(Path parent) throws IOException {
     this.parent = parent;
     for (String name : List.of("strimzi-pools", "strimzi-zookeeper")) {
       strimzi.add(Files.readString(CaseFiles.group("import").resolve(name).resolve("kafka.yaml")));
@@ -43,7 +43,7 @@ final class AnyImport {
   }
 
   /** Imports the manifests generated from a fuzz input and checks the result. */
-  void follow(byte[] bytes) throws IOException {
+  void importManifests(byte[] bytes) throws IOException {
     Path input = parent.resolve("manifests");
     write(bytes, input);
     check(input);

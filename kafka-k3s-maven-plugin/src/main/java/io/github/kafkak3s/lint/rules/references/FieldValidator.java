@@ -27,7 +27,7 @@ import java.util.Optional;
  * @param syntax receives each string that has invalid syntax, with the error
  * @param faults receives all other errors
  */
-record DemandedValues(K8sObject object, SyntaxFaults syntax, Faults faults) {
+record FieldValidator(K8sObject object, SyntaxFaults syntax, Faults faults) {
   /** Receives strings that have invalid syntax. */
   interface SyntaxFaults {
     void add(YamlNode node, String fault);
@@ -51,7 +51,7 @@ record DemandedValues(K8sObject object, SyntaxFaults syntax, Faults faults) {
       // The API server ignores the status in a manifest: only controllers write it.
       if (value.node() instanceof YamlMap map && !map.pointer().startsWith("/status")) {
         check(value, map, FieldValues.of(value.type()));
-      } else if (value.isEmptyItem() && FieldValues.of(value.type()).needSome()) {
+      } else if (value.isEmptyItem() && FieldValues.of(value.type()).requiresAnyField()) {
         faults.add(value.place(), value.path() + " is empty", "remove the dash, or add the fields");
       }
     }
@@ -72,7 +72,7 @@ record DemandedValues(K8sObject object, SyntaxFaults syntax, Faults faults) {
     for (FieldConflict conflict : demands.conflicts()) {
       conflict.check(map, value.place(), (place, fault) -> faults.add(place, fault, ""));
     }
-    long count = demands.one().stream().filter(each -> isThere(map, each)).count();
+    long count = demands.one().stream().filter(each -> isSet(map, each)).count();
     if (!demands.one().isEmpty() && count != 1) {
       faults.add(
           value.place(),
@@ -81,8 +81,7 @@ record DemandedValues(K8sObject object, SyntaxFaults syntax, Faults faults) {
                   where(value), String.join(", ", demands.one()), count == 0 ? "none" : count),
           "");
     }
-    if (!demands.some().isEmpty()
-        && demands.some().stream().noneMatch(each -> isThere(map, each))) {
+    if (!demands.some().isEmpty() && demands.some().stream().noneMatch(each -> isSet(map, each))) {
       faults.add(
           value.place(),
           "%s has none of %s".formatted(where(value), String.join(", ", demands.some())),
@@ -109,7 +108,7 @@ record DemandedValues(K8sObject object, SyntaxFaults syntax, Faults faults) {
 
   private void labels(YamlMap map, FieldSyntax values) {
     for (YamlMap.Entry entry : map.entries()) {
-      Optional<String> fault = values.isOfMap() ? Names.key(entry.name()) : Optional.empty();
+      Optional<String> fault = values.appliesToMap() ? Names.key(entry.name()) : Optional.empty();
       if (fault.isPresent()) {
         syntax.add(
             entry.value(), "under the key %s, which is %s".formatted(entry.name(), fault.get()));
@@ -158,7 +157,7 @@ record DemandedValues(K8sObject object, SyntaxFaults syntax, Faults faults) {
    * Returns whether a field is set. An empty map such as {@code sleep: {}} counts as set, but an
    * empty string or 0 does not.
    */
-  private static boolean isThere(YamlMap map, String field) {
+  private static boolean isSet(YamlMap map, String field) {
     YamlNode node = map.at(field);
     return node instanceof YamlScalar ? !List.of("", "0").contains(node.textAt()) : node != null;
   }

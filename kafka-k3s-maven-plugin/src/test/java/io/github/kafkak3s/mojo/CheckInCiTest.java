@@ -31,7 +31,7 @@ import org.junit.jupiter.api.io.TempDir;
  */
 @MojoTest
 @Basedir("src/test/resources/goals")
-class CheckOnBuildServersTest {
+class CheckInCiTest {
   private static final String KAFKA_YAML = """
       apiVersion: kafka-k3s/v1
       kind: KafkaCluster
@@ -77,13 +77,13 @@ class CheckOnBuildServersTest {
   @TempDir
   private Path directory;
 
-  private final Map<String, String> said = new LinkedHashMap<>();
+  private final Map<String, String> outputs = new LinkedHashMap<>();
   private String commit;
   private String before;
   private CheckMojo check;
 
   @Test
-  void each(
+  void reportsRevertedScaleUpOnEachCiSystem(
       @InjectMojo(goal = "generate", pom = "pom.xml") GenerateMojo generate,
       @InjectMojo(goal = "check", pom = "pom.xml") CheckMojo goal)
       throws Exception {
@@ -163,7 +163,7 @@ class CheckOnBuildServersTest {
 
     Golden.check(
         CaseFiles.group("check").resolve("build-servers.txt"),
-        said.entrySet().stream()
+        outputs.entrySet().stream()
             .map(each -> each.getKey() + "\n" + each.getValue().indent(2))
             .collect(Collectors.joining()));
   }
@@ -184,7 +184,7 @@ class CheckOnBuildServersTest {
   }
 
   private void check(String name, String clone, Map<String, String> environment) throws Exception {
-    Path work = Files.createDirectory(directory.resolve("clone" + said.size()));
+    Path work = Files.createDirectory(directory.resolve("clone" + outputs.size()));
     git(work, clone);
     MojoExtension.setVariableValueToObject(check, "variables", environment);
     clearInvocations(log);
@@ -194,7 +194,7 @@ class CheckOnBuildServersTest {
     } catch (MojoFailureException e) {
       result = "BUILD FAILURE: " + e.getMessage().lines().findFirst().orElseThrow();
     }
-    said.put(
+    outputs.put(
         name,
         mockingDetails(log).getInvocations().stream()
                 .filter(call -> call.getMethod().getName().matches("warn|error"))

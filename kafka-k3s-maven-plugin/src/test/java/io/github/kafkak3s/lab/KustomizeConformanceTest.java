@@ -43,7 +43,7 @@ import org.junit.jupiter.api.io.TempDir;
  * Tests that {@code lint} builds the same objects from a kustomization as {@code kubectl
  * kustomize}. Otherwise it must report an unsupported feature, or the reason that Kustomize fails.
  */
-class KustomizeFollowedTest {
+class KustomizeConformanceTest {
   /** A comma-separated list of extra directories with kustomizations to compare. */
   private static final String MORE = System.getProperty("kafka-k3s.kustomizations", "");
 
@@ -65,7 +65,7 @@ class KustomizeFollowedTest {
 
   /** Compares each directory under {@code kustomize}, including its overlays. */
   @TestFactory
-  Stream<DynamicTest> directories() throws IOException {
+  Stream<DynamicTest> matchesKustomizeForDirectories() throws IOException {
     return CaseFiles.cases("kustomize").stream()
         .map(directory -> dynamicTest(directory.getFileName().toString(), () -> {
           for (ManifestSet set : Manifests.read(directory, "", new Findings())) {
@@ -80,7 +80,7 @@ class KustomizeFollowedTest {
    * another file. A line that the linter must reject ends with {@code # here}.
    */
   @TestFactory
-  Stream<DynamicTest> overlays(@TempDir Path root) throws IOException {
+  Stream<DynamicTest> matchesKustomizeForOverlays(@TempDir Path root) throws IOException {
     String[] cases =
         Files.readString(CaseFiles.group("kustomize/overlays.txt")).split("(?m)^== ", -1);
     write(root.resolve("base"), cases[0]);
@@ -96,7 +96,7 @@ class KustomizeFollowedTest {
   }
 
   @Test
-  void filesSavedOnWindows(@TempDir Path directory) throws Exception {
+  void matchesKustomizeForBomAndCrlf(@TempDir Path directory) throws Exception {
     String start = "\uFEFF";
     Files.writeString(
         directory.resolve("kustomization.yaml"),
@@ -110,7 +110,7 @@ class KustomizeFollowedTest {
 
   /** Compares every kustomization in the extra directories and prints a count for each outcome. */
   @TestFactory
-  Stream<DynamicTest> more() throws IOException {
+  Stream<DynamicTest> matchesKustomizeForExtraDirectories() throws IOException {
     List<DynamicTest> tests = new ArrayList<>();
     for (String root : MORE.isEmpty() ? new String[0] : MORE.split(",")) {
       Map<Outcome, Integer> counts = new TreeMap<>();
@@ -198,15 +198,15 @@ class KustomizeFollowedTest {
   /** Returns the linter's reasons why Kustomize would fail (KK9005, KK1005, KK1008, KK1013). */
   private static List<String> reasons(ManifestSet set, Findings unreadable) {
     List<String> reasons = new ArrayList<>();
-    set.kustomized().faults().stream()
+    set.kustomized().problems().stream()
         .filter(fault -> fault.effect() != Effect.IGNORED)
         .forEach(fault -> reasons.add(fault.place() + ": " + fault.message()));
     Set<String> listed = new TreeSet<>();
     for (K8sObject each : set.kustomizations()) {
       KustomizeFiles files = KustomizeFiles.of(FileNames.directory(each.file()), each.node());
       listed.add(each.file());
-      listed.addAll(files.taken());
-      listed.addAll(files.helping());
+      listed.addAll(files.included());
+      listed.addAll(files.auxiliary());
     }
     unreadable.sorted().stream()
         .filter(fault ->
@@ -223,13 +223,13 @@ class KustomizeFollowedTest {
   }
 
   private static void add(K8sObject object, Map<String, Object> objects) {
-    objects.put(object.id(), meant(YamlTrees.of(object.node())));
+    objects.put(object.id(), normalize(YamlTrees.of(object.node())));
   }
 
   /** Removes nulls and empty labels and annotations, which the API server ignores. */
-  private static Object meant(Object tree) {
+  private static Object normalize(Object tree) {
     if (tree instanceof List<?> list) {
-      return list.stream().map(KustomizeFollowedTest::meant).toList();
+      return list.stream().map(KustomizeConformanceTest::normalize).toList();
     }
     if (!(tree instanceof Map<?, ?> map)) {
       return tree;
@@ -239,7 +239,7 @@ class KustomizeFollowedTest {
       boolean isEmpty =
           Set.of("annotations", "labels").contains(key) && Map.of().equals(value);
       if (value != null && !isEmpty) {
-        meant.put(key, meant(value));
+        meant.put(key, normalize(value));
       }
     });
     return meant;
