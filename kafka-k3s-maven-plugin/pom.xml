@@ -372,7 +372,7 @@
                  property of Maven. -->
             <kafka-k3s.fork>-${surefire.forkNumber}</kafka-k3s.fork>
             <jqwik.database>target/jqwik-database-${surefire.forkNumber}</jqwik.database>
-            <!-- For the class paths of src/lab, which tests resolve when they need them. -->
+            <!-- For the class paths of tools/lab, which tests resolve when they need them. -->
             <maven.home>${maven.home}</maven.home>
             <maven.repo.local>${settings.localRepository}</maven.repo.local>
           </systemPropertyVariables>

@@ -17,13 +17,13 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * A classpath that Maven resolves from a POM in {@code src/lab}.
+ * A classpath that Maven resolves from a POM in {@code tools/lab}.
  *
  * @param name the POM's directory name, such as {@code kafka-4.3.1}
  * @param jars the jars, in order
  */
 public record Classpath(String name, List<Path> jars) {
-  private static final Path LAB = CaseFiles.repository().resolve("src/lab");
+  private static final Path LAB = CaseFiles.repository().resolve("tools/lab");
 
   /**
    * Reads {@code target/lab/<name>.classpath}. If the file is stale, runs Maven to regenerate it,
@@ -41,7 +41,7 @@ public record Classpath(String name, List<Path> jars) {
     }
   }
 
-  /** Returns whether {@code src/lab} has a POM with the given name. */
+  /** Returns whether {@code tools/lab} has a POM with the given name. */
   public static boolean exists(String name) {
     return Files.isDirectory(LAB.resolve(name));
   }

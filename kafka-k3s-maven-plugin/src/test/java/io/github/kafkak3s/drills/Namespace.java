@@ -27,7 +27,7 @@ final class Namespace {
     Namespace namespace = new Namespace(project, name);
     if (namespace.exists()) {
       throw new AssertionError("Namespace " + name + " exists. If an aborted test left"
-          + " it behind, remove it as described in src/drills.md");
+          + " it behind, remove it as described in tools/README.md");
     }
     return namespace;
   }

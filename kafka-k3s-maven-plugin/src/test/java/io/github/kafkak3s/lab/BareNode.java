@@ -20,11 +20,11 @@ import java.util.stream.Stream;
  * A Kafka node of {@link BareNodes}, with its properties file, directory and processes. Every wait
  * has a timeout and fails with the tail of the node's log.
  */
-final class BareNode {
+public final class BareNode {
   /** The exit code and output of a finished process. */
-  record ProcessResult(int exit, String output) {
+  public record ProcessResult(int exit, String output) {
     /** Returns whether the process failed and its output contains the given text. */
-    boolean failedWith(String text) {
+    public boolean failedWith(String text) {
       return exit != 0 && output.contains(text);
     }
 
@@ -55,41 +55,41 @@ final class BareNode {
   }
 
   /** Rewrites the properties file. A running process is not affected. */
-  BareNode configure(BareOptions other) throws IOException {
+  public BareNode configure(BareOptions other) throws IOException {
     options = other;
     Files.write(file(), other.lines(), StandardCharsets.UTF_8);
     return this;
   }
 
   /** Sets JVM options, the equivalent of a pod's {@code KAFKA_OPTS}. */
-  BareNode configureJvm(String kafkaOpts) {
+  public BareNode configureJvm(String kafkaOpts) {
     environment = Map.of("JDK_JAVA_OPTIONS", kafkaOpts);
     return this;
   }
 
   /** Uses another Kafka release for subsequent starts. */
-  BareNode upgrade(BareMachine other) {
+  public BareNode upgrade(BareMachine other) {
     machine = other;
     return this;
   }
 
   /** Returns the node's current server properties. */
-  BareOptions options() {
+  public BareOptions options() {
     return options;
   }
 
   /** Returns the node's loopback address. */
-  String address() {
+  public String address() {
     return address;
   }
 
   /** Returns the directory in {@code log.dirs}. */
-  Path disk() {
+  public Path disk() {
     return Path.of(options.get("log.dirs"));
   }
 
   /** Formats the disk with the default test cluster ID. */
-  BareNode format(String... more) throws IOException, InterruptedException {
+  public BareNode format(String... more) throws IOException, InterruptedException {
     ProcessResult ended = tryFormat(BareNodes.CLUSTER_ID, more);
     if (ended.exit() != 0) {
       throw new IllegalStateException("format failed: " + ended);
@@ -98,7 +98,7 @@ final class BareNode {
   }
 
   /** Runs {@code kafka-storage format} and returns the result, even if it fails. */
-  ProcessResult tryFormat(String clusterId, String... more)
+  public ProcessResult tryFormat(String clusterId, String... more)
       throws IOException, InterruptedException {
     List<String> words = new ArrayList<>(List.of(
         "kafka.tools.StorageTool",
@@ -111,7 +111,7 @@ final class BareNode {
   }
 
   /** Runs a Kafka main class and waits for it to exit. */
-  ProcessResult run(String heap, Map<String, String> environment, List<String> words)
+  public ProcessResult run(String heap, Map<String, String> environment, List<String> words)
       throws IOException, InterruptedException {
     tools++;
     Path output = directory.resolve("tool-" + tools + ".log");
@@ -124,12 +124,12 @@ final class BareNode {
   }
 
   /** Starts the node without waiting for it. */
-  BareNode start() throws IOException {
+  public BareNode start() throws IOException {
     return start("-Xmx192m");
   }
 
   /** Starts the node with the given heap option. */
-  BareNode start(String heap) throws IOException {
+  public BareNode start(String heap) throws IOException {
     if (process != null && process.isAlive()) {
       throw new IllegalStateException("already runs");
     }
@@ -143,24 +143,24 @@ final class BareNode {
   }
 
   /** Starts the node and waits until clients can connect. */
-  BareNode startAndAwaitClientPort() throws IOException, InterruptedException {
+  public BareNode startAndAwaitClientPort() throws IOException, InterruptedException {
     return start().awaitPort(BareNodes.CLIENT_PORT);
   }
 
   /** Waits until the node accepts connections on a port. */
-  BareNode awaitPort(int port) throws IOException, InterruptedException {
+  public BareNode awaitPort(int port) throws IOException, InterruptedException {
     await("port " + port, log -> acceptsConnections(port));
     return this;
   }
 
   /** Waits until the log of the current process contains a text. */
-  BareNode awaitLog(String text) throws IOException, InterruptedException {
+  public BareNode awaitLog(String text) throws IOException, InterruptedException {
     await(text, log -> log.contains(text));
     return this;
   }
 
   /** Waits until the log of the current process contains either of two texts. */
-  BareNode awaitLogOf(String one, String other) throws IOException, InterruptedException {
+  public BareNode awaitLogOf(String one, String other) throws IOException, InterruptedException {
     await(one + " or " + other, log -> log.contains(one) || log.contains(other));
     return this;
   }
@@ -177,7 +177,7 @@ final class BareNode {
   }
 
   /** Waits until the process exits by itself. */
-  ProcessResult awaitExit() throws IOException, InterruptedException {
+  public ProcessResult awaitExit() throws IOException, InterruptedException {
     if (!process.waitFor(SECONDS, TimeUnit.SECONDS)) {
       throw new IllegalStateException("still runs; log:\n" + tail());
     }
@@ -185,12 +185,12 @@ final class BareNode {
   }
 
   /** Returns whether the process is running. */
-  boolean isRunning() {
+  public boolean isRunning() {
     return process.isAlive();
   }
 
   /** Returns whether the node currently accepts connections on a port. */
-  boolean acceptsConnections(int port) {
+  public boolean acceptsConnections(int port) {
     try (Socket socket = new Socket()) {
       socket.connect(new InetSocketAddress(address, port), 1_000);
       return true;
@@ -200,25 +200,25 @@ final class BareNode {
   }
 
   /** Returns the output of the current process so far. */
-  String log() throws IOException {
+  public String log() throws IOException {
     return Files.readString(directory.resolve("kafka-" + logs + ".log"));
   }
 
   /** Kills the process with SIGKILL to simulate a host failure. */
-  BareNode kill() {
+  public BareNode kill() {
     process.destroyForcibly();
     process.onExit().orTimeout(30, TimeUnit.SECONDS).join();
     return this;
   }
 
   /** Stops the process gracefully with SIGTERM, like the kubelet. */
-  BareNode stop() throws IOException, InterruptedException {
+  public BareNode stop() throws IOException, InterruptedException {
     stop(List.of(this));
     return this;
   }
 
   /** Stops several nodes concurrently with SIGTERM, as if their pods were deleted. */
-  static void stop(Collection<BareNode> nodes) throws IOException, InterruptedException {
+  public static void stop(Collection<BareNode> nodes) throws IOException, InterruptedException {
     for (BareNode node : nodes) {
       // Avoid Process.destroy: it closes stdin, which the child interprets as the parent's exit.
       node.process.toHandle().destroy();
@@ -229,7 +229,7 @@ final class BareNode {
   }
 
   /** Empties the disk to simulate a new volume. */
-  BareNode loseDisk() throws IOException {
+  public BareNode loseDisk() throws IOException {
     try (Stream<Path> files = Files.walk(disk())) {
       for (Path each : files.sorted(Comparator.reverseOrder()).toList()) {
         Files.delete(each);

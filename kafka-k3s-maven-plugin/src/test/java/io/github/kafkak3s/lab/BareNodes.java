@@ -17,15 +17,15 @@ import java.util.stream.IntStream;
  * <p>Node <i>n</i> has its own loopback address, the host name {@code kafka-n} and the matching pod
  * DNS name. {@code kafka-bootstrap} resolves to the first three nodes.
  */
-final class BareNodes implements AutoCloseable {
+public final class BareNodes implements AutoCloseable {
   /** The default cluster ID for formatting disks. */
-  static final String CLUSTER_ID = "q3mBf0RzTkSVh7nXw2LdYA";
+  public static final String CLUSTER_ID = "q3mBf0RzTkSVh7nXw2LdYA";
 
   /** The port of the PLAINTEXT listener. */
-  static final int CLIENT_PORT = 9092;
+  public static final int CLIENT_PORT = 9092;
 
   /** The port of the CONTROLLER listener. */
-  static final int CONTROLLER_PORT = 9093;
+  public static final int CONTROLLER_PORT = 9093;
 
   /**
    * Settings that make tests faster and lighter without affecting the behaviour under test: one
@@ -53,7 +53,7 @@ final class BareNodes implements AutoCloseable {
   /**
    * Prepares an environment for a Kafka release such as {@code 4.3.1}, without starting any node.
    */
-  static BareNodes of(String release) throws IOException, LocalException {
+  public static BareNodes of(String release) throws IOException, LocalException {
     List<String> names = IntStream.range(0, 10).mapToObj(BareNodes::names).toList();
     return new BareNodes(release, BareMachine.of(release, names));
   }
@@ -66,36 +66,36 @@ final class BareNodes implements AutoCloseable {
   }
 
   /** Returns the environment that the nodes run in. */
-  BareMachine machine() {
+  public BareMachine machine() {
     return machine;
   }
 
   /** Returns whether the Kafka release is at least the given minor version, such as {@code 4.1}. */
-  boolean isAtLeast(String line) {
+  public boolean isAtLeast(String line) {
     return Reproduces.Releases.compare(release, line) >= 0;
   }
 
   /** Returns the config of a combined broker and controller, with the given voter IDs. */
-  BareOptions combined(int id, int... voters) {
+  public BareOptions combined(int id, int... voters) {
     return options(id, "broker,controller", voters)
         .with("listeners", listener("PLAINTEXT", id) + "," + listener("CONTROLLER", id))
         .with("advertised.listeners", "PLAINTEXT://kafka-" + id + ":" + CLIENT_PORT);
   }
 
   /** Returns the config of a dedicated controller. */
-  BareOptions controller(int id, int... voters) {
+  public BareOptions controller(int id, int... voters) {
     return options(id, "controller", voters).with("listeners", listener("CONTROLLER", id));
   }
 
   /** Returns the config of a dedicated broker. */
-  BareOptions broker(int id, int... voters) {
+  public BareOptions broker(int id, int... voters) {
     return options(id, "broker", voters)
         .with("listeners", listener("PLAINTEXT", id))
         .with("advertised.listeners", "PLAINTEXT://kafka-" + id + ":" + CLIENT_PORT);
   }
 
   /** Shortens the broker registration timeout from 60 s to 15 s. */
-  static BareOptions withShortRegistrationTimeout(BareOptions options) {
+  public static BareOptions withShortRegistrationTimeout(BareOptions options) {
     return options.with("initial.broker.registration.timeout.ms", "15000");
   }
 
@@ -109,37 +109,37 @@ final class BareNodes implements AutoCloseable {
   }
 
   /** Returns a node's listener in the form {@code NAME://127.a.b.c:port}. */
-  String listener(String name, int node) {
+  public String listener(String name, int node) {
     return name + "://" + address(node) + ":"
         + (name.equals("CONTROLLER") ? CONTROLLER_PORT : CLIENT_PORT);
   }
 
   /** Returns the {@code controller.quorum.voters} value for the given node IDs. */
-  static String voters(int... ids) {
+  public static String voters(int... ids) {
     return Arrays.stream(ids)
         .mapToObj(id -> id + "@kafka-" + id + ":" + CONTROLLER_PORT)
         .collect(Collectors.joining(","));
   }
 
   /** Returns the working directory, which is deleted on close. */
-  Path root() {
+  public Path root() {
     return machine.directory();
   }
 
   /** Returns the loopback address of a node. */
-  String address(int node) {
+  public String address(int node) {
     return machine.address(node);
   }
 
   /** Creates a node on the loopback address with the given index. */
-  BareNode node(int number, BareOptions options) throws IOException {
+  public BareNode node(int number, BareOptions options) throws IOException {
     Path directory = root().resolve("node-" + nodes);
     nodes++;
     return new BareNode(machine, address(number), directory, options);
   }
 
   /** Starts a client that bootstraps from the given brokers. Its requests time out after 10 s. */
-  LabClient client(int... brokers) throws IOException, InterruptedException {
+  public LabClient client(int... brokers) throws IOException, InterruptedException {
     String bootstrap = Arrays.stream(brokers)
         .mapToObj(broker -> "kafka-" + broker + ":" + CLIENT_PORT)
         .collect(Collectors.joining(","));

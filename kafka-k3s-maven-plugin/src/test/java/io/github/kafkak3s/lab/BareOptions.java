@@ -4,13 +4,13 @@ import java.util.ArrayList;
 import java.util.List;
 
 /** An immutable, ordered list of the lines of a properties file. */
-record BareOptions(List<String> lines) {
-  BareOptions {
+public record BareOptions(List<String> lines) {
+  public BareOptions {
     lines = List.copyOf(lines);
   }
 
   /** Returns a copy with the property set, keeping its position if it is already present. */
-  BareOptions with(String key, String value) {
+  public BareOptions with(String key, String value) {
     String line = key + "=" + value;
     if (lines.stream().noneMatch(each -> each.startsWith(key + "="))) {
       return and(line);
@@ -20,20 +20,20 @@ record BareOptions(List<String> lines) {
   }
 
   /** Returns a copy without the given property. */
-  BareOptions without(String key) {
+  public BareOptions without(String key) {
     return new BareOptions(
         lines.stream().filter(each -> !each.startsWith(key + "=")).toList());
   }
 
   /** Returns a copy with a line appended, even if that duplicates a key. */
-  BareOptions and(String line) {
+  public BareOptions and(String line) {
     List<String> more = new ArrayList<>(lines);
     more.add(line);
     return new BareOptions(more);
   }
 
   /** Returns the value of a property, which must be set. */
-  String get(String key) {
+  public String get(String key) {
     return lines.stream()
         .filter(each -> each.startsWith(key + "="))
         .map(each -> each.substring(key.length() + 1))

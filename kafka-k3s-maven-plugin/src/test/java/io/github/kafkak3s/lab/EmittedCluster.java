@@ -65,7 +65,7 @@ import javax.security.auth.x500.X500Principal;
  * {@code secrets} goal creates. Only addresses, paths and sizes are changed. The kafka.yaml can be
  * replaced while the nodes run.
  */
-final class EmittedCluster implements AutoCloseable {
+public final class EmittedCluster implements AutoCloseable {
   /** The path prefix under which pods mount ConfigMaps and Secrets. */
   private static final String MOUNTED = "/etc/kafka-";
 
@@ -119,12 +119,12 @@ final class EmittedCluster implements AutoCloseable {
   }
 
   /** Prepares the Kafka nodes for a release without starting them. */
-  static EmittedCluster of(String release, String kafkaYaml) throws Exception {
+  public static EmittedCluster of(String release, String kafkaYaml) throws Exception {
     return of(release, kafkaYaml, List.of());
   }
 
   /** Prepares the Kafka nodes, each of which also resolves under its disk's previous host name. */
-  static EmittedCluster of(String release, String kafkaYaml, List<String> formerHosts)
+  public static EmittedCluster of(String release, String kafkaYaml, List<String> formerHosts)
       throws Exception {
     EmittedCluster made = new EmittedCluster(release, kafkaYaml, formerHosts);
     try {
@@ -141,7 +141,8 @@ final class EmittedCluster implements AutoCloseable {
    *
    * @param largest a kafka.yaml for the cluster at its final size
    */
-  static EmittedCluster growing(String release, String kafkaYaml, String largest) throws Exception {
+  public static EmittedCluster growing(String release, String kafkaYaml, String largest)
+      throws Exception {
     EmittedCluster made = new EmittedCluster(release, largest, List.of());
     made.bindsNames = true;
     try {
@@ -176,16 +177,16 @@ final class EmittedCluster implements AutoCloseable {
     return cluster.pools().stream().flatMap(pool -> pool.nodes().stream()).toList();
   }
 
-  BareMachine machine() {
+  public BareMachine machine() {
     return machine;
   }
 
-  Bundle bundle() {
+  public Bundle bundle() {
     return bundle;
   }
 
   /** Returns the bundle's objects of the given kind. */
-  List<YamlNode> objects(String kind) {
+  public List<YamlNode> objects(String kind) {
     return bundle.files().values().stream()
         .map(EmittedCluster::read)
         .filter(object -> object.textAt("kind").equals(kind))
@@ -198,7 +199,7 @@ final class EmittedCluster implements AutoCloseable {
   }
 
   /** Switches to another kafka.yaml. Kafka nodes pick up the new files when they restart. */
-  void change(String kafkaYaml) throws Exception {
+  public void change(String kafkaYaml) throws Exception {
     Path committed = machine.directory().resolve("deploy");
     CaseFiles.replace(committed.resolve(bundle.directory()), bundle.files());
     compile(kafkaYaml, Optional.of(committed));
@@ -264,7 +265,7 @@ final class EmittedCluster implements AutoCloseable {
   }
 
   /** Returns the directory that represents a pod's volume. */
-  Path volume(String pod) throws IOException {
+  public Path volume(String pod) throws IOException {
     Path volumes = machine.directory().resolve(pod).resolve("volumes");
     return Files.createDirectories(volumes).resolve("data");
   }
@@ -326,7 +327,7 @@ final class EmittedCluster implements AutoCloseable {
    * Deletes the local Secret files to simulate a fresh clone. A stub {@code kubectl get} still
    * returns them in the API server's format.
    */
-  void simulateFreshClone() throws IOException {
+  public void simulateFreshClone() throws IOException {
     Files.createDirectory(inCluster());
     for (File file : secrets().toFile().listFiles((directory, name) -> name.endsWith(".yaml"))) {
       YamlNode secret = read(Files.readString(file.toPath()));
@@ -371,13 +372,13 @@ final class EmittedCluster implements AutoCloseable {
   }
 
   /** Renews the Kafka nodes' certificate, which they load on their next restart. */
-  void renew() throws Exception {
+  public void renew() throws Exception {
     Files.delete(secret(cluster.security().orElseThrow().secretName()));
     mountSecrets(cluster.security().orElseThrow());
   }
 
   /** Gives the Kafka nodes a certificate signed by {@code signer} and a list of trusted CAs. */
-  void certify(Authority signer, Authority... trusted) throws Exception {
+  public void certify(Authority signer, Authority... trusted) throws Exception {
     Identity identity = signer.issue(subject(cluster.name()), cluster.hostNames(), List.of());
     write("k3s-tls/tls.crt", identity.chainPem());
     write("k3s-tls/tls.key", identity.keyPem(Optional.empty()));
@@ -396,7 +397,7 @@ final class EmittedCluster implements AutoCloseable {
    * Returns the cluster's CA, created either by the {@code secrets} goal or in place of
    * cert-manager.
    */
-  Authority authority() throws IOException, GeneralSecurityException {
+  public Authority authority() throws IOException, GeneralSecurityException {
     String name = cluster.name() + "-ca";
     if (!Files.exists(secret(name))) {
       Identity identity = Authority.lasting(cluster.name()).identity();
@@ -418,7 +419,7 @@ final class EmittedCluster implements AutoCloseable {
   }
 
   /** Starts the init container of a pod. */
-  InitContainer init(String pod) throws IOException {
+  public InitContainer init(String pod) throws IOException {
     logs++;
     YamlNode configMap = objects("ConfigMap").stream()
         .filter(map -> !map.textAt("data", pod + ".properties").isEmpty())
@@ -434,7 +435,7 @@ final class EmittedCluster implements AutoCloseable {
   }
 
   /** Formats and starts new pods without waiting for them to become ready. */
-  void add(List<String> pods) throws Exception {
+  public void add(List<String> pods) throws Exception {
     for (String pod : pods) {
       format(pod);
       nodes.get(pod).start();
@@ -442,7 +443,7 @@ final class EmittedCluster implements AutoCloseable {
   }
 
   /** Formats and starts every node, and waits until all are ready. */
-  void boot() throws Exception {
+  public void boot() throws Exception {
     for (BareNode node : nodes.values()) {
       assertEquals(0, node.tryFormat(cluster.clusterId(), "--ignore-formatted").exit());
       node.start();
@@ -453,17 +454,17 @@ final class EmittedCluster implements AutoCloseable {
   }
 
   /** Returns the Kafka nodes by pod name. */
-  Map<String, BareNode> pods() {
+  public Map<String, BareNode> pods() {
     return Collections.unmodifiableMap(nodes);
   }
 
   /** Returns the Kafka node of a pod. */
-  BareNode node(String pod) {
+  public BareNode node(String pod) {
     return nodes.get(pod);
   }
 
   /** Waits until a node's first listener, which the bundle's probes check, accepts connections. */
-  static void awaitReady(BareNode node) throws IOException, InterruptedException {
+  public static void awaitReady(BareNode node) throws IOException, InterruptedException {
     String first = CommaList.split(node.options().get("listeners")).get(0);
     node.awaitPort(ListenerAddress.parse(first).orElseThrow().port());
   }
@@ -474,7 +475,7 @@ final class EmittedCluster implements AutoCloseable {
    *
    * @return the longest time without an acknowledgement, in ms
    */
-  long roll(LiveTraffic... traffic) throws Exception {
+  public long roll(LiveTraffic... traffic) throws Exception {
     List<BareNode> all = new ArrayList<>(nodes.values());
     Collections.reverse(all);
     for (LiveTraffic each : traffic) {
@@ -498,7 +499,7 @@ final class EmittedCluster implements AutoCloseable {
   /**
    * Runs the provisioner, retrying if it fails temporarily or is killed. Returns its last output.
    */
-  String provision() {
+  public String provision() {
     String said = "";
     for (YamlNode deployment : objects("Deployment")) {
       List<String> arguments =
@@ -540,7 +541,7 @@ final class EmittedCluster implements AutoCloseable {
    * Starts a program with its own class path on the cluster network, appending its output to a
    * file.
    */
-  Process launch(List<Path> jars, String mainClass, List<String> arguments, Path log)
+  public Process launch(List<Path> jars, String mainClass, List<String> arguments, Path log)
       throws IOException {
     List<String> command = new ArrayList<>(machine.command("-Xmx256m", mainClass, arguments));
     String path = Stream.concat(jars.stream(), Stream.of(Classpath.of(ParentWatch.class)))
@@ -559,17 +560,17 @@ final class EmittedCluster implements AutoCloseable {
   /**
    * Returns the {@code client.properties} file from a Secret created by the {@code secrets} goal.
    */
-  Path client(String secret) throws IOException {
+  public Path client(String secret) throws IOException {
     return client(secret, "client.properties");
   }
 
   /** Returns the named client config file from a Secret. */
-  Path client(String secret, String file) throws IOException {
+  public Path client(String secret, String file) throws IOException {
     return write("client/" + secret + "/" + file, value(secret, file));
   }
 
   /** Starts an external client that resolves only the names in the given hosts file lines. */
-  LabClient externalClient(List<String> names) throws IOException {
+  public LabClient externalClient(List<String> names) throws IOException {
     Path hosts = Files.write(machine.directory().resolve("hosts-outside"), names);
     Path log = log("outside");
     String main = LabClientMain.class.getName();
@@ -577,13 +578,13 @@ final class EmittedCluster implements AutoCloseable {
   }
 
   /** Returns a Secret's client config with the password replaced by a wrong password. */
-  Path clientWithWrongPassword(String secret) throws IOException {
+  public Path clientWithWrongPassword(String secret) throws IOException {
     String right = value(secret, "client.properties");
     return write("client/wrong", right.replace(value(secret, "password"), "wrong"));
   }
 
   /** Returns a client config that authenticates with the given OAuth token. */
-  Path clientWithToken(String secret, String token) throws IOException {
+  public Path clientWithToken(String secret, String token) throws IOException {
     Path file = Files.writeString(machine.directory().resolve("token-" + token.hashCode()), token);
     Properties options = new Properties();
     options.load(new StringReader(value(secret, "client-oauth.properties")));
@@ -597,17 +598,18 @@ final class EmittedCluster implements AutoCloseable {
   }
 
   /** Returns a plaintext client config for a port of the bootstrap host. */
-  Path plainClient(int port) throws IOException {
+  public Path plainClient(int port) throws IOException {
     return plainClient(cluster.bootstrapHost() + ":" + port);
   }
 
   /** Returns a plaintext client config for the given {@code host:port}. */
-  Path plainClient(String server) throws IOException {
+  public Path plainClient(String server) throws IOException {
     return write("client/" + server.replace(':', '-'), "bootstrap.servers=" + server);
   }
 
   /** Returns a TLS client config that trusts the given CAs and does not authenticate. */
-  Path trusting(int port, Authority... authorities) throws IOException, GeneralSecurityException {
+  public Path trusting(int port, Authority... authorities)
+      throws IOException, GeneralSecurityException {
     Map<String, String> options = new LinkedHashMap<>();
     options.put("bootstrap.servers", cluster.bootstrapHost() + ":" + port);
     options.put("security.protocol", "SSL");
@@ -621,7 +623,7 @@ final class EmittedCluster implements AutoCloseable {
    *
    * @param isForeign whether the certificate is signed by a different CA with the same name
    */
-  Path certified(String name, int port, boolean isForeign)
+  public Path certified(String name, int port, boolean isForeign)
       throws IOException, GeneralSecurityException {
     Authority authority = authority();
     Authority signer = isForeign ? authority.another() : authority;
@@ -640,7 +642,7 @@ final class EmittedCluster implements AutoCloseable {
   /**
    * Returns a shell whose stub {@code kubectl exec} uses the ConfigMap's client and server configs.
    */
-  LabKubectl kubectl() throws IOException {
+  public LabKubectl kubectl() throws IOException {
     LabKubectl kubectl = new LabKubectl(machine);
     Path client = mounted("k3s/client.properties");
     if (Files.exists(client)) {
@@ -657,7 +659,7 @@ final class EmittedCluster implements AutoCloseable {
   /**
    * Returns a documentation page as {@code explain} prints it for this cluster and the given pod.
    */
-  Runbook runbook(String page, String pod) throws IOException {
+  public Runbook runbook(String page, String pod) throws IOException {
     ManifestSet set = ManifestSet.of(bundle, "deploy/" + bundle.directory(), new Findings());
     ManifestModel model = ManifestModel.of(set, LintContext.NONE, new OptionCatalogues());
     String text = Files.readString(CaseFiles.repository().resolve(page));
@@ -666,7 +668,7 @@ final class EmittedCluster implements AutoCloseable {
   }
 
   /** Returns a client that uses the given config file. Its requests time out after 10 s. */
-  LabClient as(Path file) throws IOException, InterruptedException {
+  public LabClient as(Path file) throws IOException, InterruptedException {
     if (client == null) {
       Path log = log("client");
       String main = LabClientMain.class.getName();
@@ -686,7 +688,7 @@ final class EmittedCluster implements AutoCloseable {
   }
 
   /** Starts producing to and consuming from a topic with the given client config. */
-  LiveTraffic write(String topic, Path client) throws IOException, InterruptedException {
+  public LiveTraffic write(String topic, Path client) throws IOException, InterruptedException {
     Path log = log("traffic");
     List<String> arguments = List.of(client.toString(), Long.toString(System.currentTimeMillis()));
     return LiveTraffic.of(

@@ -15,7 +15,7 @@ import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
 
 /** Tests scaling a cluster while a client produces and consumes. */
-class GrowthConsequences {
+public class GrowthConsequences {
   private static final String KAFKA_YAML = """
       apiVersion: kafka-k3s/v1
       kind: KafkaCluster
@@ -38,7 +38,7 @@ class GrowthConsequences {
   /**
    * Returns a kafka.yaml with the given node count. Only a single node has {@code bootstrap: true}.
    */
-  static String yaml(String release, int nodes) {
+  public static String yaml(String release, int nodes) {
     return KAFKA_YAML.formatted(release, nodes == 1, nodes);
   }
 

@@ -16,7 +16,7 @@ import java.util.stream.Collectors;
  * Runs a pod's init container locally: the bundle's format script, with Kafka's real tools and
  * local paths.
  */
-final class InitContainer {
+public final class InitContainer {
   private static final long SECONDS = 300;
 
   private final Path directory;
@@ -74,17 +74,17 @@ final class InitContainer {
   }
 
   /** Returns the script's output so far, without Kafka's log lines. */
-  String log() throws IOException {
+  public String log() throws IOException {
     return Files.readString(log).replaceAll("(?m)^(\\[|SLF4J).*\n", "");
   }
 
   /** Returns whether the script is still running. */
-  boolean isRunning() {
+  public boolean isRunning() {
     return process.isAlive();
   }
 
   /** Waits until the last output line matches a pattern. */
-  void awaitLastLine(String pattern) throws IOException, InterruptedException {
+  public void awaitLastLine(String pattern) throws IOException, InterruptedException {
     long end = System.nanoTime() + TimeUnit.SECONDS.toNanos(SECONDS);
     while (!log().lines().reduce("", (before, last) -> last).matches(".*" + pattern + ".*")) {
       if (!isRunning() || System.nanoTime() > end) {
@@ -95,7 +95,7 @@ final class InitContainer {
   }
 
   /** Waits until the script exits. */
-  BareNode.ProcessResult await() throws IOException, InterruptedException {
+  public BareNode.ProcessResult await() throws IOException, InterruptedException {
     if (!process.waitFor(SECONDS, TimeUnit.SECONDS)) {
       throw new IllegalStateException("the script is still running:\n" + log());
     }
@@ -103,7 +103,7 @@ final class InitContainer {
   }
 
   /** Kills the script and its child processes. */
-  void kill() {
+  public void kill() {
     process.descendants().forEach(ProcessHandle::destroyForcibly);
     process.destroyForcibly();
     process.onExit().orTimeout(30, TimeUnit.SECONDS).join();

@@ -58,7 +58,7 @@ public final class Kustomize {
   }
 
   /** Asserts that a bundle builds with no warnings and yields exactly the objects in its files. */
-  static void assertBuildsItsFiles(Path bundle) throws IOException, InterruptedException {
+  public static void assertBuildsItsFiles(Path bundle) throws IOException, InterruptedException {
     Output output = build(bundle);
     assertEquals("", output.err());
     assertEquals(0, output.exit());

@@ -35,7 +35,7 @@ public final class LabBundles {
   static final List<String> ALL =
       List.of("one-combined", "three-combined", "dedicated-3-3", "jbod");
 
-  /** The Kafka releases whose jars are resolved by {@code src/lab}. */
+  /** The Kafka releases whose jars are resolved by {@code tools/lab}. */
   public static final List<String> RELEASES = KafkaReleases.all().stream()
       .map(KafkaRelease::version)
       .filter(version -> Classpath.exists("kafka-" + version))
@@ -70,7 +70,7 @@ public final class LabBundles {
    * Returns the bundle directories of all cases, the golden bundles, the example project and the
    * ecosystem tools documentation.
    */
-  static Stream<Path> everyBundle() throws IOException {
+  public static Stream<Path> everyBundle() throws IOException {
     List<Path> directories = new ArrayList<>();
     for (String caseName : ALL) {
       directories.add(bundle(caseName));
@@ -87,7 +87,7 @@ public final class LabBundles {
   }
 
   /** Returns the bundle directory compiled from the ecosystem tools documentation. */
-  static Path companions() throws IOException {
+  public static Path companions() throws IOException {
     return compile(
         CaseFiles.forkDirectory("lab-bundles").resolve("companions"), PageFiles.ofEcosystemTools());
   }

@@ -26,21 +26,21 @@ import java.util.concurrent.TimeUnit;
  * line, or starts with {@code !} on failure. A failed request throws an exception with the client's
  * error.
  */
-final class LabClient implements AutoCloseable {
+public final class LabClient implements AutoCloseable {
   /** An effective config value and its source, such as {@code STATIC_BROKER_CONFIG}. */
-  record Option(String value, String source) {}
+  public record Option(String value, String source) {}
 
   /** A broker as seen by clients; {@code rack} is empty if unset. */
-  record Node(int id, String host, int port, String rack) {}
+  public record Node(int id, String host, int port, String rack) {}
 
   /** The leader, voters and observers of the metadata quorum. */
-  record Quorum(int leader, Set<Integer> voters, Set<Integer> observers) {}
+  public record Quorum(int leader, Set<Integer> voters, Set<Integer> observers) {}
 
   /** The partition count and replication factor of a topic. */
-  record Topic(int partitions, int replicationFactor) {}
+  public record Topic(int partitions, int replicationFactor) {}
 
   /** A partition's leader (-1 if it has none), replicas and in-sync replicas, in order. */
-  record Partition(int leader, Set<Integer> replicas, Set<Integer> inSync) {}
+  public record Partition(int leader, Set<Integer> replicas, Set<Integer> inSync) {}
 
   private static final long ANSWER_SECONDS = 180;
 
@@ -55,7 +55,7 @@ final class LabClient implements AutoCloseable {
    * @param process a process that runs {@link LabClientMain}
    * @param log the process's log file
    */
-  LabClient(Process process, Path log) {
+  public LabClient(Process process, Path log) {
     this.process = process;
     this.log = log;
     this.requests = process.outputWriter(StandardCharsets.UTF_8);
@@ -68,7 +68,7 @@ final class LabClient implements AutoCloseable {
    * Waits until the quorum has a leader, all voters have caught up and enough brokers are
    * registered.
    */
-  Quorum awaitQuorum(int voters, int brokers) throws IOException, InterruptedException {
+  public Quorum awaitQuorum(int voters, int brokers) throws IOException, InterruptedException {
     List<String[]> answer = ask("quorum", Integer.toString(voters), Integer.toString(brokers));
     return new Quorum(
         Integer.parseInt(answer.get(0)[0]),
@@ -77,7 +77,7 @@ final class LabClient implements AutoCloseable {
   }
 
   /** Creates a topic with the cluster's default partition count and replication factor. */
-  Topic createTopic(String name) throws IOException, InterruptedException {
+  public Topic createTopic(String name) throws IOException, InterruptedException {
     String[] answer = ask("create", name).get(0);
     return new Topic(Integer.parseInt(answer[0]), Integer.parseInt(answer[1]));
   }
@@ -86,7 +86,7 @@ final class LabClient implements AutoCloseable {
    * Creates a topic with the given partition count, replication factor and {@code key=value}
    * configs.
    */
-  Topic createTopic(String name, int partitions, int replicationFactor, String... options)
+  public Topic createTopic(String name, int partitions, int replicationFactor, String... options)
       throws IOException, InterruptedException {
     List<String> request = new ArrayList<>(List.of(
         "create-as", name, Integer.toString(partitions), Integer.toString(replicationFactor)));
@@ -96,7 +96,7 @@ final class LabClient implements AutoCloseable {
   }
 
   /** Returns the partitions of a topic in order. */
-  List<Partition> partitions(String topic) throws IOException, InterruptedException {
+  public List<Partition> partitions(String topic) throws IOException, InterruptedException {
     List<Partition> partitions = new ArrayList<>();
     for (String[] line : ask("partitions", topic)) {
       partitions.add(new Partition(Integer.parseInt(line[0]), numbers(line[1]), numbers(line[2])));
@@ -105,7 +105,7 @@ final class LabClient implements AutoCloseable {
   }
 
   /** Sets {@code key=value} configs for all subsequent requests. */
-  void with(String... options) throws IOException, InterruptedException {
+  public void with(String... options) throws IOException, InterruptedException {
     String[] request = new String[options.length + 1];
     request[0] = "with";
     System.arraycopy(options, 0, request, 1, options.length);
@@ -113,17 +113,17 @@ final class LabClient implements AutoCloseable {
   }
 
   /** Loads the client config for subsequent requests, including bootstrap servers, from a file. */
-  void as(Path file) throws IOException, InterruptedException {
+  public void as(Path file) throws IOException, InterruptedException {
     ask("as", file.toString());
   }
 
   /** Sets the timeout for requests that wait for a condition. The default is 120 s. */
-  void setTimeoutSeconds(int seconds) throws IOException, InterruptedException {
+  public void setTimeoutSeconds(int seconds) throws IOException, InterruptedException {
     ask("patience", Integer.toString(seconds));
   }
 
   /** Sends a request that must fail, and returns the exception's class and message. */
-  String expectFailure(String... request) throws IOException, InterruptedException {
+  public String expectFailure(String... request) throws IOException, InterruptedException {
     requests.write(String.join("\t", request) + "\n");
     requests.flush();
     String line = lines.poll(ANSWER_SECONDS, TimeUnit.SECONDS);
@@ -135,12 +135,13 @@ final class LabClient implements AutoCloseable {
   }
 
   /** Sends records with acks=all and waits for every acknowledgement. */
-  int produce(String topic, int records) throws IOException, InterruptedException {
+  public int produce(String topic, int records) throws IOException, InterruptedException {
     return Integer.parseInt(ask("produce", topic, Integer.toString(records)).get(0)[0]);
   }
 
   /** Sets a dynamic config on one broker. */
-  void alterBroker(int id, String option, String value) throws IOException, InterruptedException {
+  public void alterBroker(int id, String option, String value)
+      throws IOException, InterruptedException {
     ask("alter-broker", Integer.toString(id), option, value);
   }
 
@@ -161,12 +162,13 @@ final class LabClient implements AutoCloseable {
   }
 
   /** Creates an ACL that restricts a topic to one principal, such as {@code User:alice}. */
-  void restrict(String topic, String principal) throws IOException, InterruptedException {
+  public void restrict(String topic, String principal) throws IOException, InterruptedException {
     ask("restrict", topic, principal);
   }
 
   /** Sends records in one transaction and commits it. */
-  int produceInTransaction(String topic, int records) throws IOException, InterruptedException {
+  public int produceInTransaction(String topic, int records)
+      throws IOException, InterruptedException {
     return Integer.parseInt(ask("transact", topic, Integer.toString(records)).get(0)[0]);
   }
 
@@ -174,19 +176,20 @@ final class LabClient implements AutoCloseable {
    * Consumes the given number of records from the start of a topic in a group, and commits the
    * offsets. Returns the number of distinct records.
    */
-  int consume(String topic, String group, int records) throws IOException, InterruptedException {
+  public int consume(String topic, String group, int records)
+      throws IOException, InterruptedException {
     return Integer.parseInt(
         ask("consume", topic, group, Integer.toString(records)).get(0)[0]);
   }
 
   /** Returns a topic's current partition count and replication factor. */
-  Topic describeTopic(String name) throws IOException, InterruptedException {
+  public Topic describeTopic(String name) throws IOException, InterruptedException {
     String[] answer = ask("topic", name).get(0);
     return new Topic(Integer.parseInt(answer[0]), Integer.parseInt(answer[1]));
   }
 
   /** Returns the effective config of a broker. */
-  Map<String, Option> brokerOptions(int id) throws IOException, InterruptedException {
+  public Map<String, Option> brokerOptions(int id) throws IOException, InterruptedException {
     return options("broker", Integer.toString(id));
   }
 
@@ -194,17 +197,17 @@ final class LabClient implements AutoCloseable {
    * Returns the effective config of a dedicated controller, queried through the controller
    * listener.
    */
-  Map<String, Option> controllerOptions(int id) throws IOException, InterruptedException {
+  public Map<String, Option> controllerOptions(int id) throws IOException, InterruptedException {
     return options("controller", Integer.toString(id));
   }
 
   /** Returns the effective config of a topic. */
-  Map<String, Option> topicOptions(String name) throws IOException, InterruptedException {
+  public Map<String, Option> topicOptions(String name) throws IOException, InterruptedException {
     return options("topic-options", name);
   }
 
   /** Returns the brokers by id. */
-  Map<Integer, Node> nodes() throws IOException, InterruptedException {
+  public Map<Integer, Node> nodes() throws IOException, InterruptedException {
     Map<Integer, Node> nodes = new TreeMap<>();
     for (String[] line : ask("nodes")) {
       Node node = new Node(Integer.parseInt(line[0]), line[1], Integer.parseInt(line[2]), line[3]);
@@ -214,7 +217,7 @@ final class LabClient implements AutoCloseable {
   }
 
   /** Returns the cluster id that the brokers report. */
-  String clusterId() throws IOException, InterruptedException {
+  public String clusterId() throws IOException, InterruptedException {
     return ask("cluster-id").get(0)[0];
   }
 

@@ -19,7 +19,7 @@ import java.util.stream.Collectors;
  * test nodes. A local directory replaces the pod's {@code /opt/kafka/bin}, {@code /etc/kafka-k3s}
  * and {@code /tmp}. No other kubectl command is supported.
  */
-final class LabKubectl {
+public final class LabKubectl {
   private static final Map<String, String> TOOLS = Map.of(
       "kafka-cluster", "org.apache.kafka.tools.ClusterTool",
       "kafka-configs", "kafka.admin.ConfigCommand",
@@ -54,7 +54,7 @@ final class LabKubectl {
   /**
    * Writes the stub {@code kubectl} and wrapper scripts for the tools of the environment's release.
    */
-  LabKubectl(BareMachine machine) throws IOException {
+  public LabKubectl(BareMachine machine) throws IOException {
     this.machine = machine;
     this.pod = Files.createTempDirectory(machine.directory(), "pod-");
     for (String each : List.of("bin", "config", "tmp")) {
@@ -74,7 +74,7 @@ final class LabKubectl {
   }
 
   /** Skips the test if the release's tools are not published as a Maven artifact. */
-  static void assumeTools(String release) throws IOException {
+  public static void assumeTools(String release) throws IOException {
     assumeTrue(hasTools(release), release);
   }
 
@@ -92,12 +92,12 @@ final class LabKubectl {
   }
 
   /** Writes a properties file, such as {@code kafka-2}, to the simulated ConfigMap mount. */
-  void mount(String name, BareOptions options) throws IOException {
+  public void mount(String name, BareOptions options) throws IOException {
     Files.write(pod.resolve("config").resolve(name + ".properties"), options.lines());
   }
 
   /** Runs runbook commands verbatim and returns their output. Fails the test if a command fails. */
-  String run(String commands) throws IOException, InterruptedException {
+  public String run(String commands) throws IOException, InterruptedException {
     BareNode.ProcessResult ended = tryRun(commands);
     if (ended.exit() != 0) {
       throw new AssertionError(commands + ended);
@@ -106,7 +106,7 @@ final class LabKubectl {
   }
 
   /** Runs commands and returns the result, even if they fail. */
-  BareNode.ProcessResult tryRun(String commands) throws IOException, InterruptedException {
+  public BareNode.ProcessResult tryRun(String commands) throws IOException, InterruptedException {
     calls++;
     Path output = pod.resolve("call-" + calls + ".log");
     Process shell = machine.launch(

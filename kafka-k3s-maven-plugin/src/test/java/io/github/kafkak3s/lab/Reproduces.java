@@ -22,7 +22,7 @@ import org.junit.jupiter.params.support.ParameterDeclarations;
 @Retention(RetentionPolicy.RUNTIME)
 @ParameterizedTest(name = "Kafka {0}", allowZeroInvocations = true)
 @ArgumentsSource(Reproduces.Releases.class)
-@interface Reproduces {
+public @interface Reproduces {
   /** The IDs of the reproduced rules. */
   String[] value();
 
@@ -55,7 +55,7 @@ import org.junit.jupiter.params.support.ParameterDeclarations;
     }
 
     /** Compares a release such as {@code 4.3.1} with a minor version such as {@code 4.3}. */
-    static int compare(String release, String line) {
+    public static int compare(String release, String line) {
       String[] numbers = release.split("\\.");
       String[] others = line.split("\\.");
       for (int i = 0; i < others.length; i++) {

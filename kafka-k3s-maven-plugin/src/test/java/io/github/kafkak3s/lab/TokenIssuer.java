@@ -28,7 +28,7 @@ import javax.security.auth.x500.X500Principal;
  * A minimal OpenID Connect provider on the loopback address, with its own CA. The token endpoint
  * accepts the same secret for every client.
  */
-final class TokenIssuer implements AutoCloseable {
+public final class TokenIssuer implements AutoCloseable {
   /** The client secret shared by all clients. */
   static final String SECRET = "known-to-the-issuer";
 
@@ -39,7 +39,7 @@ final class TokenIssuer implements AutoCloseable {
   private final Authority authority = Authority.ofTests(Authority.KeyKind.RSA);
   private final HttpsServer server;
 
-  TokenIssuer() throws GeneralSecurityException, IOException {
+  public TokenIssuer() throws GeneralSecurityException, IOException {
     KeyPairGenerator generator = KeyPairGenerator.getInstance("RSA");
     generator.initialize(2048);
     key = generator.generateKeyPair();
@@ -60,19 +60,19 @@ final class TokenIssuer implements AutoCloseable {
   }
 
   /** Returns the issuer URL, used as the {@code iss} claim. */
-  String url() {
+  public String url() {
     return "https://127.0.0.1:" + server.getAddress().getPort();
   }
 
   /** Returns the CA certificate in PEM format. */
-  String authorityPem() throws GeneralSecurityException {
+  public String authorityPem() throws GeneralSecurityException {
     return Identity.pem(authority.certificate());
   }
 
   /**
    * Returns a token that expires after the given seconds. A negative value gives an expired token.
    */
-  String token(String user, String audience, int seconds) {
+  public String token(String user, String audience, int seconds) {
     long now = System.currentTimeMillis() / 1000;
     String claims =
         "{\"iss\":\"%s\",\"aud\":[\"account\",\"%s\"],\"sub\":\"0b1e\",\"azp\":\"%s\",\"iat\":%s,\"exp\":%s}"

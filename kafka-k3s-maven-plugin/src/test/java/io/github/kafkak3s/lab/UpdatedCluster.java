@@ -23,7 +23,7 @@ import java.util.concurrent.CompletionException;
 import java.util.concurrent.TimeUnit;
 
 /** A local cluster from a generated bundle with throttled replication, for rolling update tests. */
-final class UpdatedCluster implements AutoCloseable {
+public final class UpdatedCluster implements AutoCloseable {
   private static final String RATE = "leader.replication.throttled.rate";
   private static final int LARGE = 500_000;
 
@@ -42,7 +42,7 @@ final class UpdatedCluster implements AutoCloseable {
   }
 
   /** Starts every pod of a bundle and waits until all are ready. */
-  static UpdatedCluster of(ManifestModel bundle, String release) throws Exception {
+  public static UpdatedCluster of(ManifestModel bundle, String release) throws Exception {
     Path runs = Files.createDirectories(Path.of("target", "lab-runs").toAbsolutePath());
     Path directory = Files.createTempDirectory(runs, "updated-" + release + "-");
     LocalCluster cluster = LocalCluster.prepare(
@@ -63,20 +63,20 @@ final class UpdatedCluster implements AutoCloseable {
     return cluster.clientProperties(cluster.clientListener());
   }
 
-  LabClient client() {
+  public LabClient client() {
     return client;
   }
 
-  List<LocalPod> pods() {
+  public List<LocalPod> pods() {
     return cluster.pods();
   }
 
-  LocalPod pod(String name) {
+  public LocalPod pod(String name) {
     return pods().stream().filter(pod -> pod.name().equals(name)).findFirst().orElseThrow();
   }
 
   /** Starts producing to and consuming from a topic. */
-  LiveTraffic write(String topic) throws Exception {
+  public LiveTraffic write(String topic) throws Exception {
     Path log = directory.resolve("traffic.log");
     List<String> arguments =
         List.of(options().toString(), Long.toString(System.currentTimeMillis()));
@@ -84,14 +84,14 @@ final class UpdatedCluster implements AutoCloseable {
   }
 
   /** Writes the given number of megabytes to a topic. */
-  void fill(String topic, int megabytes) throws Exception {
+  public void fill(String topic, int megabytes) throws Exception {
     for (int i = 0; i < 2 * megabytes; i++) {
       client.produceLarge(topic, LARGE);
     }
   }
 
   /** Throttles replication to out-of-sync replicas of the given topics, in bytes per second. */
-  void throttle(int rate, String... topics) throws Exception {
+  public void throttle(int rate, String... topics) throws Exception {
     for (String topic : topics) {
       client.alterTopic(topic, "leader.replication.throttled.replicas", "*");
     }
@@ -99,7 +99,7 @@ final class UpdatedCluster implements AutoCloseable {
   }
 
   /** Changes the throttle rate after a delay. */
-  CompletableFuture<Void> throttleAfter(int seconds, int rate) {
+  public CompletableFuture<Void> throttleAfter(int seconds, int rate) {
     return CompletableFuture.runAsync(
         () -> {
           try {
@@ -139,7 +139,7 @@ final class UpdatedCluster implements AutoCloseable {
   }
 
   /** Kills a pod and starts it with an empty disk. */
-  void loseDisk(LocalPod pod) throws Exception {
+  public void loseDisk(LocalPod pod) throws Exception {
     pod.kill();
     pod.loseDisks();
     pod.allowFormat();
@@ -147,7 +147,7 @@ final class UpdatedCluster implements AutoCloseable {
   }
 
   /** An action to run while a pod is down. */
-  interface WhileDown {
+  public interface WhileDown {
     void run() throws Exception;
   }
 
@@ -155,7 +155,7 @@ final class UpdatedCluster implements AutoCloseable {
    * Restarts pods from last to first like a StatefulSet, waiting for readiness and
    * {@code minReadyMillis} after each pod.
    */
-  static void update(List<LocalPod> pods, long minReadyMillis, WhileDown whileDown)
+  public static void update(List<LocalPod> pods, long minReadyMillis, WhileDown whileDown)
       throws Exception {
     List<LocalPod> all = new ArrayList<>(pods);
     Collections.reverse(all);

@@ -1,6 +1,6 @@
 /**
- * The lab: a substitute for a Kubernetes cluster in tests. It emulates the kubelet and cluster DNS
- * for a bundle, and runs the exact Kafka release in child processes. It also validates manifests
- * against the Kubernetes API models and builds them with the real {@code kubectl kustomize}.
+ * Test fixtures that run real Kafka on the loopback interface. They emulate the kubelet and cluster
+ * DNS for a bundle, and provide clients. The tests that use them are in the packages that they
+ * test.
  */
 package io.github.kafkak3s.lab;

@@ -6,8 +6,8 @@ import java.util.Optional;
 import java.util.regex.Pattern;
 
 /**
- * The supported Kafka releases and their features. To add a release, run {@code src/catalogue} and
- * add a row here; that tool's tests verify the row against Kafka.
+ * The supported Kafka releases and their features. To add a release, run {@code tools/catalogue}
+ * and add a row here; that tool's tests verify the row against Kafka.
  */
 public final class KafkaReleases {
   /**

@@ -15,9 +15,9 @@ import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
 
 /**
- * The config properties of one exact Kafka release, extracted from Kafka by {@code src/catalogue}.
- * Each patch release has its own catalogue. Instances are immutable and take a few milliseconds to
- * load, so reuse them.
+ * The config properties of one exact Kafka release, extracted from Kafka by
+ * {@code tools/catalogue}. Each patch release has its own catalogue. Instances are immutable and
+ * take a few milliseconds to load, so reuse them.
  */
 public final class OptionCatalogue {
   private final KafkaRelease release;

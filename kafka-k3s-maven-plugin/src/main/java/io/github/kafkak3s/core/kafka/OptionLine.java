@@ -4,7 +4,7 @@ import io.github.kafkak3s.core.kafka.KafkaOption.Type;
 import java.util.Optional;
 
 /**
- * Parses a line of {@code options.tsv}, which {@code src/catalogue} generates. The columns are
+ * Parses a line of {@code options.tsv}, which {@code tools/catalogue} generates. The columns are
  * kind, name, type, default ({@code =text}, or {@code -} for none), constraint, broker property and
  * releases.
  */

@@ -9,7 +9,7 @@ import java.util.function.Predicate;
 
 /**
  * The cross-property value checks that Kafka runs at startup in {@code KafkaConfig.validateValues},
- * {@code GroupCoordinatorConfig} and {@code ShareGroupConfig}. The tests in {@code src/catalogue}
+ * {@code GroupCoordinatorConfig} and {@code ShareGroupConfig}. The tests in {@code tools/catalogue}
  * verify them against Kafka.
  */
 public final class StartChecks {

@@ -24,11 +24,12 @@ import java.util.stream.Collectors;
 
 /**
  * Simulates the API server's admission control. Collects requests and evaluates them in one batch
- * with {@code src/lab/cel}. The system property {@code kafka-k3s.admission} selects an alternative
- * evaluator, which {@code src/lab/admission/build} builds from the API server's code.
+ * with {@code tools/lab/cel}. The system property {@code kafka-k3s.admission} selects an
+ * alternative evaluator, which {@code tools/lab/admission/build} builds from the API server's code.
  */
 final class ApiServer {
-  private static final Path PROGRAM = CaseFiles.repository().resolve("src/lab/cel/Admission.java");
+  private static final Path PROGRAM =
+      CaseFiles.repository().resolve("tools/lab/cel/Admission.java");
 
   private final List<Map<String, Object>> inputs = new ArrayList<>();
 

@@ -1,0 +1,237 @@
+package io.github.kafkak3s.node;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import io.github.kafkak3s.core.certificates.Authority;
+import io.github.kafkak3s.core.certificates.Identity;
+import io.github.kafkak3s.lab.BareNode;
+import io.github.kafkak3s.lab.BareNodes;
+import io.github.kafkak3s.lab.BareOptions;
+import io.github.kafkak3s.lab.LabClient;
+import io.github.kafkak3s.lab.Reproduces;
+import java.io.IOException;
+import java.math.BigInteger;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.StandardCopyOption;
+import java.security.GeneralSecurityException;
+import java.security.cert.X509Certificate;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import javax.net.ssl.SSLContext;
+import javax.net.ssl.SSLSocket;
+import javax.net.ssl.TrustManager;
+import javax.net.ssl.X509TrustManager;
+import javax.security.auth.x500.X500Principal;
+
+/**
+ * Renews certificates while Kafka runs, and tests which operations still work after the old
+ * certificates expire. The files are behind symbolic links, as in a Secret volume.
+ */
+class CertificateRenewalConsequences {
+  /** The lifetime of the first certificate, long enough to start three nodes on a busy machine. */
+  private static final Duration LIFETIME = Duration.ofSeconds(150);
+
+  private static final int BROKER_PORT = 9094;
+  private static final int[] VOTERS = {0, 1, 2};
+
+  /** How nodes reload a renewed certificate, and how controllers authenticate to each other. */
+  private enum Renewal {
+    /** Reload by altering a config on each broker; controllers use client certificates. */
+    ALTERED("SSL"),
+    /** Reload by altering a config on each broker; controllers use a password. */
+    ALTERED_WITH_PASSWORD("SASL_SSL"),
+    /** Reload through {@link RenewingSslEngineFactory}; controllers use client certificates. */
+    ENGINE_FACTORY("SSL");
+
+    private final String controllerProtocol;
+
+    Renewal(String controllerProtocol) {
+      this.controllerProtocol = controllerProtocol;
+    }
+  }
+
+  private static BareOptions options(BareNodes nodes, int id, Renewal renewal) {
+    String store = nodes.root().resolve("volume/keystore.pem").toString();
+    BareOptions options = nodes
+        .combined(id, VOTERS)
+        .with(
+            "listeners",
+            nodes.listener("PLAINTEXT", id) + ",BROKER://" + nodes.address(id) + ":" + BROKER_PORT
+                + "," + nodes.listener("CONTROLLER", id))
+        .with(
+            "advertised.listeners",
+            "PLAINTEXT://kafka-" + id + ":" + BareNodes.CLIENT_PORT + ",BROKER://kafka-" + id + ":"
+                + BROKER_PORT)
+        .with("inter.broker.listener.name", "BROKER")
+        .with(
+            "listener.security.protocol.map",
+            "PLAINTEXT:PLAINTEXT,BROKER:SSL,CONTROLLER:" + renewal.controllerProtocol)
+        .with("ssl.truststore.type", "PEM")
+        .with("ssl.truststore.location", nodes.root().resolve("volume/ca.crt").toString())
+        .with("listener.name.broker.ssl.client.auth", "required")
+        // Close idle connections quickly, so none survives from the last election.
+        .with("connections.max.idle.ms", "10000")
+        .with("default.replication.factor", "3")
+        .with("min.insync.replicas", "2");
+    if (renewal == Renewal.ENGINE_FACTORY) {
+      options = options
+          .without("ssl.truststore.type")
+          .without("ssl.truststore.location")
+          .with("ssl.engine.factory.class", RenewingSslEngineFactory.class.getName())
+          .with("lab.tls.directory", nodes.root().resolve("volume").toString());
+    } else {
+      for (String listener : List.of("broker", "controller")) {
+        String prefix = "listener.name." + listener + ".ssl.keystore.";
+        options = options.with(prefix + "type", "PEM").with(prefix + "location", store);
+      }
+    }
+    return renewal == Renewal.ALTERED_WITH_PASSWORD
+        ? options
+            .with("sasl.mechanism.controller.protocol", "PLAIN")
+            .with("listener.name.controller.sasl.enabled.mechanisms", "PLAIN")
+            .with(
+                "listener.name.controller.plain.sasl.jaas.config",
+                "org.apache.kafka.common.security.plain.PlainLoginModule required"
+                    + " username=\"node\" password=\"of-the-lab\" user_node=\"of-the-lab\";")
+        : options.with("listener.name.controller.ssl.client.auth", "required");
+  }
+
+  /** Updates the files like the kubelet: writes a new directory, then repoints {@code ..data}. */
+  private static BigInteger mount(BareNodes nodes, Identity identity, String version)
+      throws IOException, GeneralSecurityException {
+    Path volume = Files.createDirectories(nodes.root().resolve("volume"));
+    Path data = Files.createDirectory(volume.resolve(".." + version));
+    String key = identity.keyPem(Optional.empty());
+    Map<String, String> files = Map.of(
+        "tls.key",
+        key,
+        "tls.crt",
+        identity.chainPem(),
+        "ca.crt",
+        Identity.pem(identity.chain().get(1)),
+        "keystore.pem",
+        key + identity.chainPem());
+    for (Map.Entry<String, String> file : files.entrySet()) {
+      Files.writeString(data.resolve(file.getKey()), file.getValue());
+    }
+    Path next = Files.createSymbolicLink(volume.resolve("..data_tmp"), data.getFileName());
+    Files.move(next, volume.resolve("..data"), StandardCopyOption.ATOMIC_MOVE);
+    for (String name : files.keySet()) {
+      if (!Files.exists(volume.resolve(name))) {
+        Files.createSymbolicLink(volume.resolve(name), Path.of("..data", name));
+      }
+    }
+    return identity.chain().get(0).getSerialNumber();
+  }
+
+  /** Returns the serial number of the certificate that a listener presents. */
+  private static BigInteger presented(BareNode node, int port)
+      throws IOException, GeneralSecurityException {
+    X509TrustManager any = new X509TrustManager() {
+      @Override
+      public void checkClientTrusted(X509Certificate[] chain, String type) {}
+
+      @Override
+      public void checkServerTrusted(X509Certificate[] chain, String type) {}
+
+      @Override
+      public X509Certificate[] getAcceptedIssuers() {
+        return new X509Certificate[0];
+      }
+    };
+    SSLContext context = SSLContext.getInstance("TLS");
+    context.init(null, new TrustManager[] {any}, null);
+    try (SSLSocket socket =
+        (SSLSocket) context.getSocketFactory().createSocket(node.address(), port)) {
+      return ((X509Certificate) socket.getSession().getPeerCertificates()[0]).getSerialNumber();
+    }
+  }
+
+  private static void awaitPresented(BareNode node, BigInteger serial) throws Exception {
+    Instant end = Instant.now().plusSeconds(60);
+    for (int port : List.of(BROKER_PORT, BareNodes.CONTROLLER_PORT)) {
+      while (!presented(node, port).equals(serial)) {
+        assertTrue(Instant.now().isBefore(end), node.address() + ":" + port + " is not renewed");
+        Thread.sleep(200);
+      }
+    }
+  }
+
+  /**
+   * Starts the nodes, renews their certificates without a restart, waits until the old certificates
+   * expire, and kills the quorum leader.
+   *
+   * @return the killed node
+   */
+  private static BareNode expire(BareNodes lab, Renewal renewal, LabClient client)
+      throws Exception {
+    Authority authority = Authority.ofTests(Authority.KeyKind.EC);
+    List<String> names = List.of("kafka-0", "kafka-1", "kafka-2");
+    X500Principal subject = new X500Principal("CN=kafka");
+    List<BareNode> nodes = new ArrayList<>();
+    for (int id : VOTERS) {
+      nodes.add(lab.node(id, options(lab, id, renewal)).format());
+    }
+    Identity first = authority.withLifetime(LIFETIME).issue(subject, names, List.of());
+    mount(lab, first, "first");
+    for (BareNode node : nodes) {
+      node.start();
+    }
+    client.awaitQuorum(VOTERS.length, VOTERS.length);
+    client.createTopic("orders");
+    BigInteger serial = mount(lab, authority.issue(subject, names, List.of()), "second");
+    for (int id : VOTERS) {
+      if (renewal != Renewal.ENGINE_FACTORY) {
+        // Any config change triggers a reload, even one that sets the default value.
+        client.alterBroker(id, "background.threads", "10");
+      }
+      awaitPresented(nodes.get(id), serial);
+    }
+    Instant expiry = first.chain().get(0).getNotAfter().toInstant().plusSeconds(5);
+    assertTrue(Instant.now().isBefore(expiry), "the first certificates were too short-lived");
+    Thread.sleep(Duration.between(Instant.now(), expiry).toMillis());
+    assertEquals(10, client.produce("orders", 10));
+    return nodes.get(client.awaitQuorum(VOTERS.length, VOTERS.length).leader()).kill();
+  }
+
+  /** Asserts that the quorum elects a new leader and that the killed node rejoins. */
+  private static void assertOutlivesExpiry(String release, Renewal renewal) throws Exception {
+    try (BareNodes lab = BareNodes.of(release)) {
+      LabClient client = lab.client(VOTERS);
+      client.setTimeoutSeconds(150);
+      BareNode killed = expire(lab, renewal, client);
+      client.with("default.api.timeout.ms=120000", "delivery.timeout.ms=120000");
+      client.createTopic("after", 1, 1);
+      assertEquals(10, client.produce("orders", 10));
+      killed.start();
+      client.awaitQuorum(VOTERS.length, VOTERS.length);
+    }
+  }
+
+  @Reproduces({})
+  void renewalNeedsNoRestartWithSaslBetweenControllers(String release) throws Exception {
+    assertOutlivesExpiry(release, Renewal.ALTERED_WITH_PASSWORD);
+  }
+
+  @Reproduces({})
+  void renewalNeedsNoRestartWithCustomEngineFactory(String release) throws Exception {
+    assertOutlivesExpiry(release, Renewal.ENGINE_FACTORY);
+  }
+
+  @Reproduces({})
+  void renewalNeedsRestartWithMtlsBetweenControllers(String release) throws Exception {
+    try (BareNodes lab = BareNodes.of(release)) {
+      LabClient client = lab.client(VOTERS);
+      expire(lab, Renewal.ALTERED, client);
+      client.with("default.api.timeout.ms=60000");
+      String refusal = client.expectFailure("create", "after");
+      assertTrue(refusal.contains("Timeout"), refusal);
+    }
+  }
+}

@@ -1,0 +1,270 @@
+package io.github.kafkak3s.node;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import io.github.kafkak3s.brokers.rehearse.LiveTraffic;
+import io.github.kafkak3s.brokers.rehearse.Rehearsal.Traffic;
+import io.github.kafkak3s.lab.BareNode;
+import io.github.kafkak3s.lab.EmittedCluster;
+import io.github.kafkak3s.lab.InitContainer;
+import io.github.kafkak3s.lab.LabClient;
+import io.github.kafkak3s.lab.Reproduces;
+import java.nio.file.Files;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Set;
+import java.util.concurrent.CompletableFuture;
+
+/**
+ * Tests that the bundle's format script alone lets clusters form and controllers recover from disk
+ * loss. Each test prints its timings.
+ */
+public class FormingConsequences {
+  private static final List<String> THREE = List.of("kafka-0", "kafka-1", "kafka-2");
+
+  private static String yaml(String release, int nodes) {
+    return """
+        apiVersion: kafka-k3s/v1
+        kind: KafkaCluster
+        metadata: {name: kafka, namespace: kafka}
+        spec:
+          version: %s
+          nodePools: {kafka: {replicas: %s, storage: {size: 10Gi}}}
+        """.formatted(release, nodes);
+  }
+
+  /** Formats the disks of the given pods in parallel and starts their Kafka nodes. */
+  private static void start(EmittedCluster cluster, List<String> pods) throws Exception {
+    List<InitContainer> inits = new ArrayList<>();
+    for (String pod : pods) {
+      inits.add(cluster.init(pod));
+    }
+    start(cluster, pods, inits);
+  }
+
+  private static void start(EmittedCluster cluster, List<String> pods, List<InitContainer> inits) {
+    List<CompletableFuture<Void>> started = new ArrayList<>();
+    for (int i = 0; i < pods.size(); i++) {
+      BareNode node = cluster.node(pods.get(i));
+      InitContainer init = inits.get(i);
+      started.add(CompletableFuture.runAsync(() -> {
+        try {
+          BareNode.ProcessResult ended = init.await();
+          assertEquals(0, ended.exit(), ended::toString);
+          node.start();
+        } catch (Exception e) {
+          throw new IllegalStateException(e);
+        }
+      }));
+    }
+    CompletableFuture.allOf(started.toArray(CompletableFuture[]::new)).join();
+  }
+
+  private static void print(String what, long begin) {
+    System.out.printf("  %s: %d s%n", what, (System.nanoTime() - begin) / 1_000_000_000);
+  }
+
+  /** Kills a running node, empties its disk and restarts its pod. */
+  private static void replace(EmittedCluster cluster, LiveTraffic traffic, String pod, String what)
+      throws Exception {
+    traffic.nextPause();
+    cluster.node(pod).kill().loseDisk();
+    long begin = System.nanoTime();
+    start(cluster, List.of(pod));
+    print(what + " has lost its disk, until it is formatted", begin);
+    settle(cluster, traffic, List.of(pod), what + " has lost its disk", begin);
+  }
+
+  private static void settle(
+      EmittedCluster cluster, LiveTraffic traffic, List<String> pods, String what, long begin)
+      throws Exception {
+    for (String pod : pods) {
+      EmittedCluster.awaitReady(cluster.node(pod));
+    }
+    traffic.awaitWrites();
+    traffic.awaitSettled(120_000);
+    print(what + ", until all is in sync; longest pause " + traffic.nextPause() + " ms", begin);
+  }
+
+  /** Returns the pod of the active controller. */
+  private static String leader(EmittedCluster cluster) throws Exception {
+    LabClient client = cluster.as(cluster.plainClient(9092));
+    return "kafka-" + client.awaitQuorum(THREE.size(), THREE.size()).leader();
+  }
+
+  private static void assertNothingLost(LiveTraffic traffic) {
+    Traffic all = traffic.end();
+    System.out.println(all);
+    assertEquals(0, all.lost());
+  }
+
+  @Reproduces(
+      value = {},
+      from = "4.1")
+  void formsAndRecoversFromDiskLoss(String release) throws Exception {
+    System.out.println("Kafka " + release);
+    try (EmittedCluster cluster = EmittedCluster.of(release, yaml(release, 3))) {
+      long begin = System.nanoTime();
+      start(cluster, THREE);
+      LiveTraffic traffic = cluster.write("live", cluster.plainClient(9092));
+      print("first start, until clients write", begin);
+      traffic.awaitSettled(60_000);
+      String leader = leader(cluster);
+      List<String> others = new ArrayList<>(THREE);
+      others.remove(leader);
+      replace(cluster, traffic, others.get(0), "a follower");
+      replace(cluster, traffic, leader(cluster), "the active controller");
+
+      // While the third voter is down, the committed metadata cannot be determined.
+      traffic.nextPause();
+      String away = others.get(1);
+      String lost = others.get(0);
+      cluster.node(away).kill();
+      cluster.node(lost).kill().loseDisk();
+      InitContainer init = cluster.init(lost);
+      init.awaitLastLine("has an empty disk, and waits until the others have a leader");
+      Thread.sleep(10_000);
+      assertTrue(init.isRunning(), init.log());
+      begin = System.nanoTime();
+      cluster.node(away).start();
+      start(cluster, List.of(lost), List.of(init));
+      settle(cluster, traffic, others, "the third voter is back", begin);
+      assertNothingLost(traffic);
+    }
+  }
+
+  /** Starts no broker, because dedicated controllers cannot rely on a broker to relay the check. */
+  @Reproduces(
+      value = {},
+      from = "4.1")
+  void controllersWithOldMetadataVersionRecoverFromDiskLoss(String release) throws Exception {
+    String old = yaml(release, 3)
+            .replace(
+                "{kafka: {",
+                "{brokers: {roles: [broker], replicas: 1, firstNodeId: 10, storage: {size: 10Gi}}, kafka: {roles: [controller], firstNodeId: 0, ")
+        + "  metadataVersion: \"3.6\"\n  tls: {secret: kafka-tls}\n";
+    try (EmittedCluster cluster = EmittedCluster.of(release, old)) {
+      start(cluster, THREE);
+      EmittedCluster.awaitReady(cluster.node("kafka-0"));
+      EmittedCluster.awaitReady(cluster.node("kafka-1"));
+      cluster.node("kafka-2").kill().loseDisk();
+      BareNode.ProcessResult ended = cluster.init("kafka-2").await();
+      assertEquals(0, ended.exit(), ended::toString);
+      assertTrue(ended.output().contains("the other controllers run and have all metadata"));
+    }
+  }
+
+  /** Formatting a new disk waits for a new metadata record, which an idle leader never appends. */
+  @Reproduces(
+      value = {},
+      from = "4.1")
+  void formatWaitsForNewTopicWhenLeaderIsIdle(String release) throws Exception {
+    String idle = yaml(release, 3) + "  config: {metadata.max.idle.interval.ms: 0}\n";
+    try (EmittedCluster cluster = EmittedCluster.of(release, idle)) {
+      start(cluster, THREE);
+      String pod = leader(cluster).equals("kafka-0") ? "kafka-1" : "kafka-0";
+      cluster.node(pod).stop().loseDisk();
+      InitContainer init = cluster.init(pod);
+      init.awaitLastLine("waits until the leader appends a record, .* or for a new topic");
+      LabClient client = cluster.as(cluster.plainClient(9092));
+      client.createTopic("new", 1, 2);
+      start(cluster, List.of(pod), List.of(init));
+      assertEquals(Set.of(0, 1, 2), client.awaitQuorum(3, 3).voters());
+    }
+  }
+
+  /** Simulates pods that start one after another, with an init container killed midway. */
+  @Reproduces(
+      value = {},
+      from = "4.1")
+  void formsWhenInitContainerIsKilled(String release) throws Exception {
+    System.out.println("Kafka " + release);
+    try (EmittedCluster cluster = EmittedCluster.of(release, yaml(release, 3))) {
+      List<InitContainer> inits = new ArrayList<>();
+      for (String pod : THREE) {
+        inits.add(cluster.init(pod));
+        Thread.sleep(5_000);
+      }
+      inits.get(1).awaitLastLine("formats its disk: all controllers have empty disks");
+      inits.get(1).kill();
+      long begin = System.nanoTime();
+      inits.set(1, cluster.init(THREE.get(1)));
+      start(cluster, THREE, inits);
+      LiveTraffic traffic = cluster.write("live", cluster.plainClient(9092));
+      print("one is killed when it may format its disk, until clients write", begin);
+      assertNothingLost(traffic);
+    }
+  }
+
+  /** Losing two disks requires manual approval. Losing all disks creates a new cluster. */
+  @Reproduces(
+      value = {},
+      from = "4.1")
+  void recoversFromLostMajorityAfterManualApproval(String release) throws Exception {
+    System.out.println("Kafka " + release);
+    try (EmittedCluster cluster = EmittedCluster.of(release, yaml(release, 3))) {
+      start(cluster, THREE);
+      LiveTraffic traffic = cluster.write("live", cluster.plainClient(9092));
+      traffic.awaitSettled(60_000);
+      String leader = leader(cluster);
+      List<String> lost = new ArrayList<>(THREE);
+      lost.remove(leader);
+      for (String pod : lost) {
+        cluster.node(pod).kill();
+      }
+      List<InitContainer> inits = new ArrayList<>();
+      for (String pod : lost) {
+        cluster.node(pod).loseDisk();
+        inits.add(cluster.init(pod));
+      }
+      for (InitContainer init : inits) {
+        init.awaitLastLine("waits until the others have a leader");
+      }
+      Thread.sleep(20_000);
+      assertTrue(inits.stream().allMatch(InitContainer::isRunning));
+      long begin = System.nanoTime();
+      Files.createFile(cluster.node(lost.get(0)).disk().resolve("may-format"));
+      start(cluster, lost, inits);
+      settle(cluster, traffic, lost, "two lost disks, after one touch", begin);
+      assertNothingLost(traffic);
+
+      for (String pod : THREE) {
+        cluster.node(pod).kill();
+      }
+      for (String pod : THREE) {
+        cluster.node(pod).loseDisk();
+      }
+      begin = System.nanoTime();
+      start(cluster, THREE);
+      cluster.write("later", cluster.plainClient(9092)).close();
+      print("all disks are lost, until clients write to a new cluster", begin);
+    }
+  }
+
+  /**
+   * A scaled-up quorum identifies voters by directory ID, and the first node lists no other voter.
+   */
+  @Reproduces(
+      value = {},
+      from = "4.1")
+  void scaledUpClusterRecoversFromDiskLoss(String release) throws Exception {
+    System.out.println("Kafka " + release);
+    String three = yaml(release, 3);
+    try (EmittedCluster cluster = EmittedCluster.growing(release, yaml(release, 1), three)) {
+      start(cluster, List.of("kafka-0"));
+      LiveTraffic traffic = cluster.write("live", cluster.plainClient(9092));
+      cluster.change(three);
+      CompletableFuture<String> program = CompletableFuture.supplyAsync(cluster::provision);
+      start(cluster, List.of("kafka-1", "kafka-2"));
+      program.join();
+      traffic.awaitSettled(120_000);
+      for (String pod : List.of("kafka-0", "kafka-1")) {
+        replace(cluster, traffic, pod, pod);
+        LabClient client = cluster.as(cluster.plainClient(9092));
+        assertEquals(Set.of(0, 1, 2), client.awaitQuorum(3, 3).voters());
+      }
+      assertNothingLost(traffic);
+    }
+  }
+}

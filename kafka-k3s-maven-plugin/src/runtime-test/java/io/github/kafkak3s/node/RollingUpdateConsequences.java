@@ -1,0 +1,108 @@
+package io.github.kafkak3s.node;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+
+import io.github.kafkak3s.CaseFiles;
+import io.github.kafkak3s.brokers.local.LocalBundles;
+import io.github.kafkak3s.brokers.rehearse.LiveTraffic;
+import io.github.kafkak3s.brokers.rehearse.Rehearsal.Traffic;
+import io.github.kafkak3s.compiler.GoldenBundles;
+import io.github.kafkak3s.lab.LabClient;
+import io.github.kafkak3s.lab.Reproduces;
+import io.github.kafkak3s.lab.UpdatedCluster;
+import io.github.kafkak3s.manifests.ManifestModel;
+import java.nio.file.Path;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.atomic.AtomicInteger;
+
+/**
+ * Starts a rolling update while a broker that lost its disk is still catching up and a client
+ * produces with acks=all. It compares the generated readiness probe with a plain TCP probe.
+ */
+class RollingUpdateConsequences {
+  private static final String PROBE = "readinessProbe:\n            exec:\n"
+      + "              command:\n                - /bin/sh\n                - -c\n"
+      + "                - read -r state </tmp/readiness; echo \"$state\"; [ \"$state\" = 'in sync' ]";
+
+  /**
+   * A replication throttle, in bytes per second, that practically stops a replica from catching up.
+   */
+  private static final int SLOW = 1_000;
+
+  private static final int FAST = 100_000_000;
+  private static final int SECONDS = 60;
+
+  @Reproduces({})
+  void brokerIsReadyOnlyWhenReplicasAreInSync(String release) throws Exception {
+    RollingUpdateTest.assertWaits(release);
+  }
+
+  @Reproduces("KK7003")
+  void writesStopWithTcpReadinessProbe(String release) throws Exception {
+    Path bundle = Path.of("target", "lab-bundles", "port-probe").toAbsolutePath();
+    ManifestModel byPort = LocalBundles.changed(
+        CaseFiles.texts(GoldenBundles.deploy("smallest")),
+        bundle,
+        text -> text.replace(
+            PROBE, "readinessProbe:\n            tcpSocket:\n              port: replication"));
+    assertEquals(1, fewestInSync("by port", byPort, release, false));
+  }
+
+  @Reproduces({})
+  void writesContinueWithInSyncReadinessProbe(String release) throws Exception {
+    assertEquals(2, fewestInSync("in sync", LocalBundles.golden("smallest"), release, true));
+  }
+
+  @Reproduces({})
+  void writesContinueOnASecuredCluster(String release) throws Exception {
+    assertEquals(2, fewestInSync("secured", LocalBundles.golden("secured"), release, true));
+  }
+
+  /**
+   * Returns the smallest ISR size of any partition while a pod is down.
+   *
+   * @param waits whether the update waits for the lagging broker; if so, the throttle is lifted
+   *     after a minute, otherwise when the last pod is down
+   */
+  private static int fewestInSync(String name, ManifestModel bundle, String release, boolean waits)
+      throws Exception {
+    try (UpdatedCluster cluster = UpdatedCluster.of(bundle, release);
+        LiveTraffic traffic = cluster.write("live")) {
+      cluster.fill("live", 12);
+      cluster.throttle(SLOW, "live");
+      cluster.loseDisk(cluster.pods().get(2));
+      LabClient client = cluster.client();
+      client.awaitQuorum(3, 3);
+      traffic.awaitWrites();
+      traffic.nextPause();
+      long begin = System.nanoTime();
+      AtomicInteger fewest = new AtomicInteger(3);
+      AtomicInteger downs = new AtomicInteger();
+      CompletableFuture<Void> copying =
+          waits ? cluster.throttleAfter(SECONDS, FAST) : CompletableFuture.completedFuture(null);
+      UpdatedCluster.update(cluster.pods(), waits ? 10_000 : 30_000, () -> {
+        for (LabClient.Partition partition : client.partitions("live")) {
+          fewest.accumulateAndGet(partition.inSync().size(), Math::min);
+        }
+        if (!waits && downs.incrementAndGet() == cluster.pods().size()) {
+          cluster.throttle(FAST);
+        }
+      });
+      copying.join();
+      traffic.awaitWrites();
+      long pause = traffic.nextPause();
+      Traffic seen = traffic.end();
+      System.out.printf(
+          "Kafka %s, ready %s: longest pause %s ms, %s of %s records failed, %s lost, update %s s%n",
+          release,
+          name,
+          pause,
+          seen.failed(),
+          seen.sent(),
+          seen.lost(),
+          (System.nanoTime() - begin) / 1_000_000_000);
+      assertEquals(0, seen.lost());
+      return fewest.get();
+    }
+  }
+}

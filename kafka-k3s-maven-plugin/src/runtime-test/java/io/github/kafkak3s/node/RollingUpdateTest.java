@@ -1,0 +1,98 @@
+package io.github.kafkak3s.node;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import io.github.kafkak3s.brokers.local.LocalBundles;
+import io.github.kafkak3s.brokers.local.LocalPod;
+import io.github.kafkak3s.brokers.local.PodHandle.State;
+import io.github.kafkak3s.lab.LabBundles;
+import io.github.kafkak3s.lab.LabClient;
+import io.github.kafkak3s.lab.UpdatedCluster;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.condition.EnabledOnOs;
+import org.junit.jupiter.api.condition.OS;
+
+/** Tests the readiness condition that a rolling update waits for. */
+@EnabledOnOs(value = OS.LINUX, disabledReason = "one loopback address per pod")
+@Tag("slow")
+class RollingUpdateTest {
+  @Test
+  void brokerIsReadyOnlyWhenReplicasAreInSync() throws Exception {
+    assertWaits(LabBundles.RELEASE);
+  }
+
+  /**
+   * Checks readiness after a disk loss, with one broker permanently down, and after a full restart.
+   */
+  static void assertWaits(String release) throws Exception {
+    try (UpdatedCluster cluster = UpdatedCluster.of(LocalBundles.golden("smallest"), release)) {
+      LabClient client = cluster.client();
+      client.createTopic("orders", 2, 3);
+      cluster.fill("orders", 8);
+      cluster.throttle(1_000, "orders");
+      LocalPod last = cluster.pod("kafka-2");
+      last.kill();
+      // The throttle does not apply to in-sync replicas, and a killed replica stays in the ISR for
+      // a few seconds.
+      awaitInSync(client, Set.of(0, 1));
+      cluster.loseDisk(last);
+      String words = awaitProbeMessage(last);
+      assertTrue(words.matches("kafka-2 copies [12] of 2 partitions"), words);
+      assertEquals(State.STARTING, last.state());
+      cluster.throttle(100_000_000);
+      LocalBundles.await(last, State.READY);
+      assertInSync(client, Set.of(0, 1, 2));
+
+      // With one broker permanently down, the other brokers must still become ready.
+      cluster.pod("kafka-1").kill();
+      UpdatedCluster.update(List.of(cluster.pod("kafka-0"), last), 0, () -> {});
+      assertInSync(client, Set.of(0, 2));
+
+      for (LocalPod pod : cluster.pods()) {
+        pod.kill();
+      }
+      for (LocalPod pod : cluster.pods()) {
+        assertEquals(Optional.empty(), pod.start());
+      }
+      for (LocalPod pod : cluster.pods()) {
+        LocalBundles.await(pod, State.READY);
+      }
+      assertInSync(client, Set.of(0, 1, 2));
+    }
+  }
+
+  private static String awaitProbeMessage(LocalPod pod) throws Exception {
+    for (int i = 0; i < 600; i++) {
+      Optional<String> words =
+          pod.lastErrors().stream().filter(line -> line.contains("copies")).findFirst();
+      if (words.isPresent()) {
+        return words.get();
+      }
+      assertTrue(pod.state() != State.READY, "ready before its replicas are in sync");
+      Thread.sleep(100);
+    }
+    throw new AssertionError(pod.lastErrors());
+  }
+
+  private static void awaitInSync(LabClient client, Set<Integer> brokers) throws Exception {
+    for (int i = 0; i < 300; i++) {
+      if (client.partitions("orders").stream()
+          .allMatch(partition -> partition.inSync().equals(brokers))) {
+        return;
+      }
+      Thread.sleep(100);
+    }
+    assertInSync(client, brokers);
+  }
+
+  private static void assertInSync(LabClient client, Set<Integer> brokers) throws Exception {
+    for (LabClient.Partition partition : client.partitions("orders")) {
+      assertEquals(brokers, partition.inSync());
+    }
+  }
+}

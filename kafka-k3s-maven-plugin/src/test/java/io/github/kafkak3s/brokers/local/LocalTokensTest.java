@@ -1,0 +1,54 @@
+package io.github.kafkak3s.brokers.local;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import io.github.kafkak3s.brokers.local.LocalSettings.Addressing;
+import io.github.kafkak3s.compiler.GoldenBundles;
+import io.github.kafkak3s.lab.LabBundles;
+import io.github.kafkak3s.lab.LabClient;
+import io.github.kafkak3s.lab.LabClientMain;
+import io.github.kafkak3s.manifests.ManifestModel;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Optional;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/**
+ * Tests that the {@code start} goal's brokers accept OAuth tokens without the configured provider.
+ */
+@Tag("slow")
+class LocalTokensTest {
+  @TempDir
+  Path run;
+
+  @Test
+  void enforcesAclsForTokenUsers() throws Exception {
+    ManifestModel bundle = LocalBundles.loadModel(GoldenBundles.deploy("oauth").resolve("alone"));
+    try (LocalCluster cluster = LocalCluster.prepare(
+        bundle,
+        bundle.clusters().get(0),
+        LocalBundles.jarsWithTests(LabBundles.RELEASE),
+        new LocalSettings(run, Addressing.OWN_PORTS, Optional.empty(), true))) {
+      assertTrue(
+          cluster.leftOut().stream().noneMatch(each -> each.contains("OAUTHBEARER")),
+          () -> cluster.leftOut().toString());
+      LocalBundles.startAndAwaitReady(cluster);
+      Provisioner provisioner = Provisioner.start(bundle, cluster).orElseThrow();
+      while (!provisioner.isDone()) {
+        Thread.sleep(100);
+      }
+      provisioner.end();
+      Path log = run.resolve("client.log");
+      try (LabClient client = new LabClient(
+          cluster.startChild(LabClientMain.class.getName(), "96m", List.of("", ""), log), log)) {
+        client.as(cluster.users().orElseThrow().resolve("shop.properties"));
+        assertEquals(5, client.produce("orders.placed", 5));
+        String refusal = client.expectFailure("produce", "orders.audit", "1");
+        assertTrue(refusal.contains("TopicAuthorization"), refusal);
+      }
+    }
+  }
+}

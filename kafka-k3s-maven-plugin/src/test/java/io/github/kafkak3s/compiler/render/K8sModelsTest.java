@@ -1,0 +1,88 @@
+package io.github.kafkak3s.compiler.render;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertNotEquals;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import io.github.kafkak3s.lab.LabBundles;
+import io.github.kafkak3s.lab.Manifest;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.MethodSource;
+
+/**
+ * Tests that the Kubernetes models accept every generated manifest and reject invalid manifests.
+ */
+@Tag("slow")
+class K8sModelsTest {
+  private static K8sModels models;
+
+  @BeforeAll
+  static void load() throws Exception {
+    models = K8sModels.load();
+  }
+
+  @AfterAll
+  static void close() throws Exception {
+    models.close();
+  }
+
+  static Stream<Path> bundles() throws Exception {
+    return LabBundles.everyBundle();
+  }
+
+  @ParameterizedTest
+  @MethodSource("bundles")
+  void acceptsEveryGeneratedManifest(Path bundle) throws Exception {
+    List<Manifest> manifests = Manifest.of(bundle);
+    assertFalse(manifests.isEmpty(), "a bundle has objects");
+    for (Manifest manifest : manifests) {
+      // SchemaTest validates custom resources against their own schemas.
+      if (manifest
+          .root()
+          .textAt("apiVersion")
+          .matches("(cert-manager\\.io|traefik\\.io|monitoring\\.coreos\\.com)/.*")) {
+        continue;
+      }
+      assertEquals(List.of(), models.problems(manifest.text()), manifest.path().toString());
+    }
+  }
+
+  /** Each row replaces valid text with invalid text and gives a word expected in the error. */
+  @ParameterizedTest(name = "{1} instead of {0}")
+  @CsvSource(
+      delimiter = '|',
+      value = {
+        "terminationGracePeriodSeconds: 120 | terminationGracePeriod: 120 | terminationGracePeriod",
+        "periodSeconds: 5 | period: 5 | period",
+        "readOnlyRootFilesystem: true | readOnlyRootFileSystem: true | readOnlyRootFileSystem",
+        "whenScaled: Retain | whenscaled: Retain | whenscaled",
+        "fieldPath: metadata.name | fieldpath: metadata.name | fieldpath",
+        "kafka-k3s/node: \"true\" | kafka-k3s/node: true | true",
+        "replicas: 3 | replicas: \"3\" | 3",
+        "enableServiceLinks: false | enableServiceLinks: \"false\" | false",
+        "serviceName: kafka | serviceName: {} | serviceName",
+        "- LOG_DIR=/var/log/kafka | - 8 | 8",
+        "storage: 10Gi | storage: 10240Mi | 10240Mi",
+        "apiVersion: apps/v1 | apiVersion: v1 | apiVersion",
+        "kind: StatefulSet | kind: Statefulset | Statefulset",
+      })
+  void rejectsInvalidManifest(String good, String bad, String word) throws Exception {
+    String text = Manifest.of(LabBundles.bundle("three-combined")).stream()
+        .filter(manifest -> manifest.is("StatefulSet"))
+        .findFirst()
+        .orElseThrow()
+        .text();
+    String broken = text.replaceFirst(java.util.regex.Pattern.quote(good), bad);
+    assertNotEquals(text, broken);
+    List<String> problems = models.problems(broken);
+    assertTrue(problems.toString().contains(word), problems::toString);
+  }
+}

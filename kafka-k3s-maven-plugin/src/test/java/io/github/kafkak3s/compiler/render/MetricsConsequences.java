@@ -1,0 +1,165 @@
+package io.github.kafkak3s.compiler.render;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assumptions.assumeTrue;
+
+import io.github.kafkak3s.brokers.local.LocalBundles;
+import io.github.kafkak3s.brokers.local.LocalCluster;
+import io.github.kafkak3s.brokers.local.LocalPod;
+import io.github.kafkak3s.brokers.local.LocalSettings;
+import io.github.kafkak3s.brokers.local.LocalSettings.Addressing;
+import io.github.kafkak3s.brokers.local.PodHandle.State;
+import io.github.kafkak3s.brokers.local.Provisioner;
+import io.github.kafkak3s.brokers.local.UserClient;
+import io.github.kafkak3s.lab.LabBundles;
+import io.github.kafkak3s.lab.Reproduces;
+import io.github.kafkak3s.manifests.ManifestModel;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import org.apache.kafka.clients.admin.Admin;
+import org.apache.kafka.clients.admin.NewTopic;
+import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.io.TempDir;
+
+/**
+ * Tests that each alert fires for its cause and that none fires during a rolling update. It uses
+ * real brokers with TLS and authentication, the real exporter and a real Prometheus.
+ */
+class MetricsConsequences {
+  private static final Locale LOCALE = Locale.getDefault();
+
+  /**
+   * The wait after each restarted pod. In scaled time, it exceeds the 30 s of
+   * {@code minReadySeconds}.
+   */
+  private static final long MIN_READY_MILLIS = 10_000;
+
+  /** One more than the partition count, so that some partition gets more than one record. */
+  private static final int UNREAD = 13;
+
+  private static final String BROKERS = "kafka_brokers == ";
+
+  @TempDir
+  Path directory;
+
+  /** Kafka's SCRAM client formats numbers in the default locale and fails with non-ASCII digits. */
+  @BeforeAll
+  static void useRootLocale() {
+    Locale.setDefault(Locale.ROOT);
+  }
+
+  @AfterAll
+  static void restoreLocale() {
+    Locale.setDefault(LOCALE);
+  }
+
+  private interface Scenario {
+    void run(LocalCluster cluster, MetricsLab lab) throws Exception;
+  }
+
+  @Reproduces({})
+  void everyReleaseExportsSameMetrics(String release) throws Exception {
+    watch(
+        release,
+        true,
+        (cluster, lab) -> MetricNamesTest.check(MetricsLab.exporterVersion(), lab.scrape()));
+  }
+
+  @Reproduces({})
+  void alertsFireOnlyForTheirCauses(String release) throws Exception {
+    watch(release, false, (cluster, lab) -> {
+      lab.cause("a certificate expires within a day");
+      lab.awaitAlert("KafkaCertificateExpires");
+      roll(cluster, lab);
+      String fired = lab.query("max_over_time("
+          + "ALERTS{alertstate=\"firing\",alertname!=\"KafkaCertificateExpires\"}[1h])");
+      assertFalse(fired.contains("\"value\""), fired);
+      lab.cause("a group reads no more");
+      for (int record = 0; record < UNREAD; record++) {
+        assertEquals(UserClient.DONE, client(cluster, "shop").write("placed", "unread"));
+      }
+      lab.awaitAlert("KafkaGroupFallsBehind");
+      LocalPod last = cluster.pods().get(cluster.pods().size() - 1);
+      createUnreplicatedTopic(cluster, last.id());
+      lab.await("kafka_partition_replicas{topic=\"single\"}");
+      lab.cause("a broker is killed");
+      last.kill();
+      lab.awaitAlert("KafkaPartitionWithoutLeader");
+      lab.awaitAlert("KafkaBrokerMissing");
+      lab.awaitAlert("KafkaPartitionsLackCopies");
+      assertEquals(Optional.empty(), last.start());
+      LocalBundles.await(last, State.READY);
+      lab.cause("the exporter is killed");
+      lab.killExporter();
+      lab.awaitAlert("KafkaUnwatched");
+      System.out.println("Kafka " + release + "\n" + lab.fired());
+    });
+  }
+
+  /** Runs a scenario with the bundle's exporter, against either all brokers or a single node. */
+  private void watch(String release, boolean isFolded, Scenario drill) throws Exception {
+    assumeTrue(
+        Files.isExecutable(MetricsLab.PROGRAMS.resolve("prometheus")),
+        "-Dkafka-k3s.metrics names no directory with otelcol-contrib and prometheus");
+    Path files = LabBundles.bundle("metrics", release);
+    ManifestModel bundle = LocalBundles.loadModel(files);
+    try (LocalCluster cluster = LocalCluster.prepare(
+        bundle,
+        bundle.clusters().get(0),
+        LocalBundles.jars(release),
+        new LocalSettings(
+            directory.resolve("run"), Addressing.OWN_PORTS, Optional.empty(), isFolded))) {
+      LocalBundles.startAndAwaitReady(cluster);
+      provision(bundle, cluster);
+      assertEquals(UserClient.DONE, client(cluster, "shop").write("placed", "one"));
+      assertEquals("one", client(cluster, "billing").read("placed", "billing"));
+      try (MetricsLab lab = new MetricsLab(cluster, files, directory)) {
+        lab.await(BROKERS + cluster.pods().size());
+        lab.await("kafka_consumer_group_lag_sum == 0");
+        drill.run(cluster, lab);
+      }
+    }
+  }
+
+  private static void provision(ManifestModel bundle, LocalCluster cluster) throws Exception {
+    Provisioner provisioner = Provisioner.start(bundle, cluster).orElseThrow();
+    while (!provisioner.isDone()) {
+      Thread.sleep(100);
+    }
+    provisioner.end();
+  }
+
+  private static UserClient client(LocalCluster cluster, String user) throws Exception {
+    return UserClient.of(cluster.users().orElseThrow().resolve(user + ".properties"));
+  }
+
+  /** Creates a topic whose only replica is on the given broker. */
+  private static void createUnreplicatedTopic(LocalCluster cluster, int broker) throws Exception {
+    try (Admin admin = Admin.create(client(cluster, "ops").options())) {
+      admin
+          .createTopics(Set.of(new NewTopic("single", Map.of(0, List.of(broker)))))
+          .all()
+          .get();
+    }
+  }
+
+  /** Performs a rolling update from the last pod to the first. */
+  private static void roll(LocalCluster cluster, MetricsLab lab) throws Exception {
+    for (int pod = cluster.pods().size() - 1; pod >= 0; pod--) {
+      LocalPod each = cluster.pods().get(pod);
+      each.terminate();
+      LocalBundles.await(each, State.DOWN);
+      assertEquals(Optional.empty(), each.start());
+      LocalBundles.await(each, State.READY);
+      Thread.sleep(MIN_READY_MILLIS);
+      lab.await(BROKERS + cluster.pods().size());
+    }
+  }
+}

@@ -1,0 +1,99 @@
+package io.github.kafkak3s.compiler.render;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import io.github.kafkak3s.lab.EmittedCluster;
+import io.github.kafkak3s.lab.LabBundles;
+import io.github.kafkak3s.lab.Runbook;
+import java.nio.file.Path;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.condition.EnabledOnOs;
+import org.junit.jupiter.api.condition.OS;
+
+/**
+ * Tests that the generated files and Secrets give users exactly the access declared in kafka.yaml.
+ */
+@EnabledOnOs(value = OS.LINUX, disabledReason = "one loopback address per pod")
+@Tag("slow")
+public class SecuredClusterTest {
+  private static final String ONE_NODE = """
+      apiVersion: kafka-k3s/v1
+      kind: KafkaCluster
+      metadata: {name: orders}
+      spec:
+        version: 4.3.1
+        nodePools: {orders: {replicas: 1, storage: {size: 10Gi}}}
+        tls: {secret: orders-tls}
+        authentication: scram-sha-512
+        topics: {orders.placed: {}, orders.audit: {}, totals-app-sum-changelog: {}}
+        users:
+          shop: {writes: [orders.placed], transactions: [lab]}
+          billing: {reads: [orders.*]}
+          totals: {streams: totals-app}
+      """;
+
+  @Test
+  void grantsOnlyDeclaredAccess() throws Exception {
+    try (EmittedCluster cluster = EmittedCluster.of(LabBundles.RELEASE, ONE_NODE)) {
+      cluster.boot();
+      cluster.provision();
+      assertAccessControl(cluster);
+      Path totals = cluster.client("orders-user-totals");
+      assertEquals(5, cluster.as(totals).produce("totals-app-sum-changelog", 5));
+      assertEquals(5, cluster.as(totals).consume("totals-app-sum-changelog", "totals-app", 5));
+      assertRefused("TopicAuthorization", cluster, totals, "produce", "orders.placed", "1");
+      String list = Runbook.of("docs/running.md")
+          .block("--command-config", "kafka-0.kafka.kafka", "orders-0.orders.orders");
+      String topics = cluster.kubectl().run(list);
+      assertTrue(topics.contains("orders.placed"), topics);
+    }
+  }
+
+  /** A fresh clone has no Secrets, and new Secrets must be compatible with the running cluster. */
+  @Test
+  void acceptsUserAddedFromFreshClone() throws Exception {
+    try (EmittedCluster cluster = EmittedCluster.of(LabBundles.RELEASE, ONE_NODE)) {
+      cluster.boot();
+      cluster.provision();
+      cluster.simulateFreshClone();
+      cluster.change(ONE_NODE + "    audit: {writes: [orders.audit]}\n");
+      cluster.provision();
+      Path audit = cluster.client("orders-user-audit");
+      assertEquals(5, cluster.as(audit).produce("orders.audit", 5));
+      assertAccessControl(cluster);
+    }
+  }
+
+  /** Asserts the allowed and denied operations for the topics and users in {@code ONE_NODE}. */
+  static void assertAccessControl(EmittedCluster cluster) throws Exception {
+    String topic = "orders.placed";
+    Path shop = cluster.client("orders-user-shop");
+    Path billing = cluster.client("orders-user-billing");
+    assertEquals(5, cluster.as(shop).produce(topic, 5));
+    assertEquals(5, cluster.as(billing).consume(topic, "billing", 5));
+
+    assertRefused("TopicAuthorization", cluster, shop, "produce", "orders.audit", "1");
+    // A user without any write permission cannot obtain a producer ID.
+    assertRefused("ClusterAuthorization", cluster, billing, "produce", topic, "1");
+    assertRefused("GroupAuthorization", cluster, billing, "consume", topic, "others", "1");
+    Path wrong = cluster.clientWithWrongPassword("orders-user-shop");
+    assertRefused("SaslAuthentication", cluster, wrong, "reach", topic);
+    assertRefused("Timeout", cluster, cluster.plainClient(9095), "reach", topic);
+    assertOnlyOwnCertificates(cluster, "orders", topic);
+  }
+
+  /** Asserts that the internal listener accepts only certificates signed by the cluster's CA. */
+  static void assertOnlyOwnCertificates(EmittedCluster cluster, String name, String topic)
+      throws Exception {
+    cluster.as(cluster.certified(name, 9094, false)).describeTopic(topic);
+    assertRefused("Ssl", cluster, cluster.certified(name, 9094, true), "reach", topic);
+  }
+
+  static void assertRefused(String words, EmittedCluster cluster, Path client, String... request)
+      throws Exception {
+    String refusal = cluster.as(client).expectFailure(request);
+    assertTrue(refusal.contains(words), () -> words + " expected: " + refusal);
+  }
+}

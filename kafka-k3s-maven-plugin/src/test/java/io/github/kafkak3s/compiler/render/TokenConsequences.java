@@ -1,0 +1,90 @@
+package io.github.kafkak3s.compiler.render;
+
+import static io.github.kafkak3s.compiler.render.SecuredClusterTest.assertRefused;
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import io.github.kafkak3s.lab.BareNode;
+import io.github.kafkak3s.lab.EmittedCluster;
+import io.github.kafkak3s.lab.Reproduces;
+import io.github.kafkak3s.lab.TokenIssuer;
+import java.nio.file.Path;
+
+/** Tests OAuth token authentication alongside password authentication. */
+class TokenConsequences {
+  private static final String KAFKA_YAML = """
+      apiVersion: kafka-k3s/v1
+      kind: KafkaCluster
+      metadata: {name: orders}
+      spec:
+        version: %s
+        nodePools: {orders: {replicas: 1, storage: {size: 10Gi}}}
+        tls: {secret: orders-tls}
+        authentication: scram-sha-512
+        oauth:
+          issuer: %2$s
+          audience: kafka
+          usernameClaim: azp
+          jwksEndpointUrl: %2$s/keys
+          tokenEndpointUrl: %2$s/token
+          certificateAuthority: |
+      %3$s
+        topics: {orders.placed: {}, orders.audit: {}}
+        users:
+          shop: {writes: [orders.placed]}
+          billing: {reads: [orders.*]}
+      """;
+
+  @Reproduces(value = {})
+  void acceptsValidTokensAlongsidePasswords(String release) throws Exception {
+    try (TokenIssuer issuer = new TokenIssuer();
+        EmittedCluster cluster = EmittedCluster.of(
+            release,
+            KAFKA_YAML.formatted(release, issuer.url(), issuer.authorityPem().indent(8)))) {
+      cluster.boot();
+      cluster.provision();
+      String topic = "orders.placed";
+      Path shop = cluster.client("orders-user-shop", "client-oauth.properties");
+      Path billing = cluster.client("orders-user-billing");
+      assertEquals(5, cluster.as(shop).produce(topic, 5));
+      assertEquals(5, cluster.as(billing).consume(topic, "billing", 5), "with its password");
+      assertRefused("TopicAuthorization", cluster, shop, "produce", "orders.audit", "1");
+
+      String user = "orders-user-shop";
+      Path token = cluster.clientWithToken(user, issuer.token("shop", "kafka", 60));
+      assertEquals(5, cluster.as(token).produce(topic, 5));
+      Path stranger = cluster.clientWithToken(user, issuer.token("stranger", "kafka", 60));
+      assertRefused("TopicAuthorization", cluster, stranger, "produce", topic, "1");
+      Path other = cluster.clientWithToken(user, issuer.token("shop", "other", 60));
+      assertRefused("SaslAuthentication", cluster, other, "reach", topic);
+      Path expired = cluster.clientWithToken(user, issuer.token("shop", "kafka", -60));
+      assertRefused("SaslAuthentication", cluster, expired, "reach", topic);
+
+      BareNode node = cluster.node("orders-0").stop().configureJvm("-Dnothing=1");
+      if (!release.startsWith("3.")) {
+        BareNode.ProcessResult ended = node.start().awaitExit();
+        assertTrue(ended.failedWith("oauthbearer.allowed.urls"), ended::toString);
+      }
+    }
+  }
+
+  /**
+   * A broker fetches the provider's keys at startup, so an outage also affects password clients.
+   */
+  @Reproduces(value = {})
+  void brokerFailsToStartWhenProviderIsDown(String release) throws Exception {
+    TokenIssuer issuer = new TokenIssuer();
+    try (EmittedCluster cluster = EmittedCluster.of(
+        release,
+        KAFKA_YAML.formatted(release, issuer.url(), issuer.authorityPem().indent(8)))) {
+      cluster.boot();
+      BareNode node = cluster.node("orders-0").stop();
+      issuer.close();
+      BareNode.ProcessResult ended = node.start().awaitExit();
+      assertTrue(
+          ended.failedWith("DefaultJwtValidator defined in the")
+              || ended.failedWith("initializing the VerificationKeyResolver"),
+          ended::output);
+    }
+  }
+}

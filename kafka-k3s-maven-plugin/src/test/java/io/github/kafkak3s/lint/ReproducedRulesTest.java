@@ -1,0 +1,160 @@
+package io.github.kafkak3s.lint;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import io.github.kafkak3s.CaseFiles;
+import io.github.kafkak3s.Golden;
+import io.github.kafkak3s.compiler.render.TlsConsequences;
+import io.github.kafkak3s.core.diagnostics.RuleTable;
+import io.github.kafkak3s.lab.LabBundles;
+import io.github.kafkak3s.lab.Reproduces;
+import io.github.kafkak3s.lint.rules.image.ImageConsequences;
+import io.github.kafkak3s.lint.rules.options.StartConsequences;
+import io.github.kafkak3s.lint.rules.quorum.QuorumConsequences;
+import io.github.kafkak3s.lint.rules.replication.ReplicationConsequences;
+import io.github.kafkak3s.lint.rules.security.SecurityConsequences;
+import io.github.kafkak3s.operations.runbook.RunbookConsequences;
+import java.lang.reflect.Method;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.TreeMap;
+import java.util.stream.Collectors;
+import org.junit.jupiter.api.Test;
+
+/**
+ * Keeps docs/rules/reproduced.md in sync with the tests. That page lists the rules that are
+ * reproduced on real brokers, the affected releases, and why the other rules are not reproduced.
+ */
+class ReproducedRulesTest {
+  private static final List<Class<?>> CASES = List.of(
+      StartConsequences.class,
+      QuorumConsequences.class,
+      ReplicationConsequences.class,
+      RunbookConsequences.class,
+      SecurityConsequences.class,
+      TlsConsequences.class,
+      ImageConsequences.class);
+
+  private static final String KUBERNETES = "the behaviour comes from Kubernetes, not Kafka";
+  private static final String ADVICE = "advice only; nothing fails";
+
+  /** The reason that a rule category has no test, keyed by the first two digits of the rule ID. */
+  private static final Map<String, String> AREAS = Map.of(
+      "00", "checks kafka.yaml only",
+      "10", KUBERNETES,
+      "31", "checks declared topics and users",
+      "40", "the behaviour comes from the image's start scripts or from Kubernetes",
+      "50", KUBERNETES,
+      "60", KUBERNETES,
+      "70", KUBERNETES,
+      "80", "a security exposure, or behaviour of Kubernetes",
+      "90", "the behaviour comes from Kubernetes or a GitOps controller");
+
+  /** The reason that an individual rule has no test, overriding the reason for its category. */
+  private static final Map<String, String> RULES = Map.of(
+      "KK2104", "depends on the pod's DNS search domains",
+      "KK2105", ADVICE,
+      "KK2114", KUBERNETES,
+      "KK2119", "compares two successive bundles",
+      "KK3508", "a proof; other tests check it against Kafka's replica placement",
+      "KK5020", "appears only when a certificate expires",
+      "KK3513", "needs two hosts");
+
+  private static Map<String, List<Method>> cases() {
+    Map<String, List<Method>> cases = new TreeMap<>();
+    for (Class<?> type : CASES) {
+      Arrays.stream(type.getDeclaredMethods())
+          .filter(method -> method.isAnnotationPresent(Reproduces.class))
+          .sorted(Comparator.comparing(Method::getName))
+          .forEach(method -> {
+            for (String rule : method.getAnnotation(Reproduces.class).value()) {
+              cases.computeIfAbsent(rule, key -> new ArrayList<>()).add(method);
+            }
+          });
+    }
+    return cases;
+  }
+
+  private static Optional<String> reason(String rule) {
+    return Optional.ofNullable(RULES.get(rule))
+        .or(() -> Optional.ofNullable(AREAS.get(rule.substring(2, 4))));
+  }
+
+  private static String page() {
+    Map<String, List<Method>> cases = cases();
+    StringBuilder with = new StringBuilder();
+    StringBuilder without = new StringBuilder();
+    for (RuleTable.Row row : RuleIndex.rows()) {
+      String id = row.rule().id();
+      String start = "| " + RuleIndex.link(row.rule()) + " | " + row.rule().slug() + " | ";
+      List<Method> methods = cases.getOrDefault(id, List.of());
+      if (!methods.isEmpty()) {
+        with.append(start)
+            .append(methods.get(0).getAnnotation(Reproduces.class).from())
+            .append(" | ")
+            .append(methods.stream()
+                .map(method ->
+                    "`" + method.getDeclaringClass().getSimpleName() + "#" + method.getName() + "`")
+                .collect(Collectors.joining("<br>")))
+            .append(" |\n");
+      }
+      if (!row.check().isEmpty() && !cases.containsKey(id)) {
+        without.append(start).append(reason(id).orElse("?")).append(" |\n");
+      }
+    }
+    return """
+        # Rules reproduced on real brokers
+
+        <!-- Generated from the tests. Do not edit: CONTRIBUTING.md explains how to regenerate it. -->
+
+        Many rules describe broker behaviour. For these rules, a test starts real Kafka nodes with the smallest
+        broken configuration and asserts the documented consequence: an exit code and log message, a rejected
+        request, or an effective config value. The tested releases are %s.
+
+        ```sh
+        mvn test -pl kafka-k3s-maven-plugin -Dtest='*Consequences'                         # every release
+        mvn test -pl kafka-k3s-maven-plugin -Dtest='*Consequences' -Dkafka-k3s.lab=4.3.1   # one release
+        ```
+
+        ## Rules with a test
+
+        | rule | name | from | tests |
+        |---|---|---|---|
+        """.formatted(String.join(", ", LabBundles.RELEASES)) + with + """
+
+        ## Rules without a test
+
+        | rule | name | why |
+        |---|---|---|
+        """ + without;
+  }
+
+  @Test
+  void everyTestReferencesExistingRule() {
+    cases().keySet().forEach(rule -> assertTrue(RuleTable.find(rule).isPresent(), rule));
+  }
+
+  @Test
+  void everyRuleHasTestOrReason() {
+    Map<String, List<Method>> cases = cases();
+    List<String> neither = RuleTable.rows().stream()
+        .filter(row -> !row.check().isEmpty())
+        .map(row -> row.rule().id())
+        .filter(rule -> !cases.containsKey(rule) && reason(rule).isEmpty())
+        .toList();
+    assertEquals(List.of(), neither);
+    List<String> both =
+        RULES.keySet().stream().filter(cases::containsKey).sorted().toList();
+    assertEquals(List.of(), both);
+  }
+
+  @Test
+  void listIsUpToDate() throws Exception {
+    Golden.check(CaseFiles.repository().resolve("docs/rules/reproduced.md"), page());
+  }
+}

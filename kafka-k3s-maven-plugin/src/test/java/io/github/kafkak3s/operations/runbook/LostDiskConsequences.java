@@ -1,0 +1,109 @@
+package io.github.kafkak3s.operations.runbook;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+
+import io.github.kafkak3s.brokers.rehearse.LiveTraffic;
+import io.github.kafkak3s.lab.EmittedCluster;
+import io.github.kafkak3s.lab.LabClient;
+import io.github.kafkak3s.lab.LabKubectl;
+import io.github.kafkak3s.lab.Reproduces;
+import io.github.kafkak3s.lab.Runbook;
+import java.nio.file.Path;
+import java.util.List;
+
+/**
+ * Tests the disk replacement runbook, as printed by {@code explain}, while a client produces. The
+ * test simulates the steps that Kubernetes would perform.
+ */
+class LostDiskConsequences {
+  private static final String POD = "orders-1";
+  private static final int RECORDS = 1000;
+  private static final String KAFKA_YAML = """
+      apiVersion: kafka-k3s/v1
+      kind: KafkaCluster
+      metadata: {name: orders, namespace: shop}
+      spec:
+        version: %s
+        nodePools: {orders: {replicas: 3, storage: {size: 10Gi}}}
+      """;
+
+  private static final String SECURED = """
+        tls: {secret: certificates}
+        authentication: scram-sha-512
+        users: {ops: {superUser: true}}
+      """;
+
+  @Reproduces(
+      value = {},
+      from = "4.1")
+  void replacesLostDisk(String release) throws Exception {
+    try (EmittedCluster cluster = EmittedCluster.growing(release, yaml(release), yaml(release))) {
+      replace(cluster, release, "", cluster.plainClient(9092));
+    }
+  }
+
+  @Reproduces(
+      value = {},
+      from = "4.1")
+  void replacesLostDiskWithTls(String release) throws Exception {
+    try (EmittedCluster cluster =
+        EmittedCluster.growing(release, yaml(release) + SECURED, yaml(release) + SECURED)) {
+      replace(cluster, release, SECURED, cluster.client("orders-user-ops"));
+    }
+  }
+
+  private static String yaml(String release) {
+    return KAFKA_YAML.formatted(release);
+  }
+
+  private static void replace(EmittedCluster cluster, String release, String more, Path options)
+      throws Exception {
+    cluster.boot();
+    cluster.provision();
+    LabClient client = cluster.as(options);
+    client.createTopic("old");
+    assertEquals(RECORDS, client.produce("old", RECORDS));
+    final LiveTraffic traffic = cluster.write("live", options);
+    Runbook page = cluster.runbook("docs/replace-a-disk.md", POD);
+    LabKubectl kubectl = cluster.kubectl();
+    long begin = System.nanoTime();
+    assertEquals(
+        "kubectl -n shop delete pvc data-orders-1 --wait=false\nkubectl -n shop delete pod orders-1\n",
+        page.block("delete pvc"));
+    loseDisk(cluster, page, kubectl);
+    traffic.awaitWrites();
+    System.out.printf(
+        "%s %s: %d s, longest pause %d ms%n",
+        release,
+        more.isEmpty() ? "plain" : "TLS",
+        (System.nanoTime() - begin) / 1_000_000_000,
+        traffic.nextPause());
+
+    // Convert to a dynamic quorum, which identifies voters by directory ID.
+    kubectl.run(cluster
+        .runbook("docs/running.md", POD)
+        .block("upgrade --metadata", "--metadata 4.3", "--feature kraft.version=1"));
+    loseDisk(cluster, page, kubectl);
+    assertFalse(client.awaitQuorum(3, 3).observers().contains(1));
+    traffic.awaitWrites();
+    assertEquals(RECORDS, client.consume("old", "readers", RECORDS));
+  }
+
+  private static void loseDisk(EmittedCluster cluster, Runbook page, LabKubectl kubectl)
+      throws Exception {
+    cluster.node(POD).kill().loseDisk();
+    cluster.add(List.of(POD));
+    EmittedCluster.awaitReady(cluster.node(POD));
+    awaitInSync(kubectl, page);
+  }
+
+  private static void awaitInSync(LabKubectl kubectl, Runbook page) throws Exception {
+    String lacking = page.block("--under-replicated-partitions");
+    for (int i = 0; i < 60 && kubectl.run(lacking).contains("Partition: "); i++) {
+      Thread.sleep(1_000);
+    }
+    String last = kubectl.run(lacking);
+    assertFalse(last.contains("Partition: "), last);
+  }
+}

@@ -1,0 +1,120 @@
+package io.github.kafkak3s.operations.runbook;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import io.github.kafkak3s.lab.BareNode;
+import io.github.kafkak3s.lab.EmittedCluster;
+import io.github.kafkak3s.lab.GrowthConsequences;
+import io.github.kafkak3s.lab.InitContainer;
+import io.github.kafkak3s.lab.LabClient;
+import io.github.kafkak3s.lab.LabKubectl;
+import io.github.kafkak3s.lab.Reproduces;
+import io.github.kafkak3s.lab.Runbook;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Set;
+import java.util.concurrent.CompletableFuture;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+
+/**
+ * Tests recovery after two of three controllers lose their disks. The surviving controller can
+ * restore a static quorum, which is why new clusters use one. A dynamic quorum needs the directory
+ * IDs of the lost disks.
+ */
+class LostMajorityConsequences {
+  private static final int RECORDS = 1000;
+  private static final List<String> LOST = List.of("kafka-1", "kafka-2");
+  private static final Pattern DIRECTORY = Pattern.compile("directoryId=([^)]+)\\)");
+
+  private static LabClient fill(EmittedCluster cluster) throws Exception {
+    cluster.boot();
+    LabClient client = cluster.as(cluster.plainClient(9092));
+    client.createTopic("old");
+    assertEquals(RECORDS, client.produce("old", RECORDS));
+    return client;
+  }
+
+  private static void loseDisks(EmittedCluster cluster) throws Exception {
+    for (String pod : LOST) {
+      cluster.node(pod).kill();
+    }
+    for (String pod : LOST) {
+      cluster.node(pod).loseDisk();
+    }
+  }
+
+  private static void assertFullyRecovered(LabClient client) throws Exception {
+    assertEquals(Set.of(0, 1, 2), client.awaitQuorum(3, 3).voters());
+    assertEquals(RECORDS, client.consume("old", "readers", RECORDS));
+  }
+
+  /** Before Kafka 4.1, the pods are listed in {@code reformat} one at a time. */
+  @Reproduces({})
+  void staticQuorumRecoversWithFirstReplacedDisk(String release) throws Exception {
+    if (Reproduces.Releases.compare(release, "4.1") >= 0) {
+      return; // covered by FormingConsequences
+    }
+    String forming = GrowthConsequences.yaml(release, 3).replace("false", "true");
+    try (EmittedCluster cluster = EmittedCluster.of(release, forming)) {
+      LabClient client = fill(cluster);
+      loseDisks(cluster);
+      for (String pod : LOST) {
+        cluster.change(GrowthConsequences.yaml(release, 3) + "  reformat: [" + pod + "]\n");
+        cluster.add(List.of(pod));
+        EmittedCluster.awaitReady(cluster.node(pod));
+        assertEquals(1, client.partitions("old").size());
+      }
+      assertFullyRecovered(client);
+    }
+  }
+
+  /**
+   * Starts at Kafka 4.2, because earlier releases need extra runbook commands for the second disk.
+   */
+  @Reproduces(
+      value = {},
+      from = "4.2")
+  void dynamicQuorumNeedsDirectoryIdOfLostDisk(String release) throws Exception {
+    String three = GrowthConsequences.yaml(release, 3);
+    try (EmittedCluster cluster =
+        EmittedCluster.growing(release, GrowthConsequences.yaml(release, 1), three)) {
+      final LabClient client = fill(cluster);
+      cluster.change(three);
+      CompletableFuture<String> program = CompletableFuture.supplyAsync(cluster::provision);
+      cluster.add(LOST);
+      program.join();
+      client.awaitQuorum(3, 3);
+
+      loseDisks(cluster);
+      InitContainer init = cluster.init("kafka-1");
+      init.awaitLastLine("waits until the others have a leader");
+      Files.createFile(cluster.node("kafka-1").disk().resolve("may-format"));
+      assertEquals(0, init.await().exit());
+      BareNode first = cluster.node("kafka-1").start().awaitLog("sent a voter key");
+      Thread.sleep(30_000);
+      assertFalse(first.acceptsConnections(9092));
+
+      Runbook page = Runbook.of("docs/replace-a-disk.md");
+      LabKubectl kubectl = cluster.kubectl();
+      Path log = Files.writeString(cluster.volume("kafka-1").resolveSibling("log"), first.log());
+      Matcher lost = DIRECTORY.matcher(kubectl.run(
+          page.block("sent a voter key", "kubectl -n kafka logs kafka-1 -c kafka", "cat " + log)));
+      assertTrue(lost.find());
+      kubectl.run(page.block(
+          "sed -i",
+          "DIRECTORY_ID",
+          lost.group(1),
+          "/var/lib/kafka/data/kraft",
+          first.disk().toString(),
+          "kubectl -n kafka delete pod kafka-1",
+          ""));
+      first.stop().start();
+      cluster.add(List.of("kafka-2"));
+      assertFullyRecovered(client);
+    }
+  }
+}

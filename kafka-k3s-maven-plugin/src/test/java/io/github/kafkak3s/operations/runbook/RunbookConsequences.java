@@ -1,0 +1,250 @@
+package io.github.kafkak3s.operations.runbook;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import io.github.kafkak3s.brokers.local.BareMachine;
+import io.github.kafkak3s.lab.BareNode;
+import io.github.kafkak3s.lab.BareNodes;
+import io.github.kafkak3s.lab.BareOptions;
+import io.github.kafkak3s.lab.LabBundles;
+import io.github.kafkak3s.lab.LabClient;
+import io.github.kafkak3s.lab.LabKubectl;
+import io.github.kafkak3s.lab.Reproduces;
+import io.github.kafkak3s.lab.Runbook;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Set;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+
+/**
+ * Runs the runbooks' commands exactly as they appear in the documentation. Each test ends on the
+ * given release; upgrade tests start on the previous minor version.
+ */
+public class RunbookConsequences {
+  private static final String RUNNING = "docs/running.md";
+  private static final String DISK = "docs/replace-a-disk.md";
+  private static final Pattern LOST = Pattern.compile("(?m)^2\\s+(\\S+)\\s.*\\sFollower\\s*$");
+
+  /**
+   * Creates three nodes like those in the smallest bundle, with longer timeouts for busy machines.
+   */
+  private static List<BareNode> three(BareNodes nodes) throws Exception {
+    List<BareNode> three = new ArrayList<>();
+    for (int id = 0; id < 3; id++) {
+      three.add(nodes.node(id, options(nodes, id)));
+    }
+    return three;
+  }
+
+  private static BareOptions options(BareNodes nodes, int id) {
+    return nodes
+        .combined(id, 0, 1, 2)
+        .with("controller.quorum.election.timeout.ms", "5000")
+        .with("controller.quorum.fetch.timeout.ms", "10000")
+        .with("broker.session.timeout.ms", "18000")
+        .with("auto.create.topics.enable", "false")
+        .with("default.replication.factor", "3")
+        .with("min.insync.replicas", "2");
+  }
+
+  private static void serve(List<BareNode> nodes) throws Exception {
+    for (BareNode node : nodes) {
+      node.start();
+    }
+    for (BareNode node : nodes) {
+      node.awaitPort(BareNodes.CLIENT_PORT);
+    }
+  }
+
+  private static String minorVersion(String release) {
+    return release.substring(0, release.lastIndexOf('.'));
+  }
+
+  /** Returns the tested release of the previous minor version. */
+  private static String previousRelease(String release) {
+    return LabBundles.RELEASES.get(LabBundles.RELEASES.indexOf(release) - 1);
+  }
+
+  private static void awaitFullIsr(LabKubectl kubectl) throws Exception {
+    String lacking = Runbook.of(DISK).block("--under-replicated-partitions");
+    for (int i = 0; i < 30; i++) {
+      if (!kubectl.run(lacking).contains("Partition: ")) {
+        return;
+      }
+      Thread.sleep(1_000);
+    }
+    throw new AssertionError(kubectl.run(lacking));
+  }
+
+  @Reproduces(value = "KK9516", from = "4.0")
+  void survivesUpgradeThenDiskLossThenRestart(String release) throws Exception {
+    LabKubectl.assumeTools(release);
+    try (BareNodes nodes = BareNodes.of(previousRelease(release))) {
+      List<BareNode> three = three(nodes);
+      for (BareNode node : three) {
+        node.format();
+      }
+      serve(three);
+      LabClient client = clientWithLongTimeouts(nodes);
+      client.awaitQuorum(3, 3);
+      write(client, "orders", 100);
+
+      BareMachine newer = nodes.machine().with(release);
+      for (int id = 2; id >= 0; id--) {
+        three.get(id).stop();
+        write(client, "without-" + id, 10);
+        three.get(id).upgrade(newer).startAndAwaitClientPort();
+        client.awaitQuorum(3, 3);
+      }
+      LabKubectl kubectl = new LabKubectl(newer);
+      awaitFullIsr(kubectl);
+      Runbook running = Runbook.of(RUNNING);
+      String said =
+          kubectl.run(running.block("upgrade --metadata", " 4.3", " " + minorVersion(release)));
+      assertTrue(said.contains("metadata.version was upgraded"), said);
+      assertEquals("0", level(kubectl, "kraft.version"));
+      assertTrue(level(kubectl, "metadata.version").startsWith(minorVersion(release)));
+
+      three.get(2).kill().loseDisk().format().startAndAwaitClientPort();
+      client.awaitQuorum(3, 3);
+      assertFalse(quorum(kubectl).contains("Observer"));
+      awaitFullIsr(kubectl);
+
+      three.get(0).stop();
+      write(client, "later", 10);
+      assertEquals(100, client.consume("orders", "all", 100));
+      for (int id = 0; id < 3; id++) {
+        assertEquals(10, client.consume("without-" + id, "all", 10));
+      }
+    }
+  }
+
+  @Reproduces(value = "KK2103", from = "4.1")
+  void dynamicQuorumNeedsVoterReaddedAfterDiskLoss(String release) throws Exception {
+    LabKubectl.assumeTools(release);
+    try (BareNodes nodes = BareNodes.of(release)) {
+      List<BareNode> three = three(nodes);
+      for (BareNode node : three) {
+        node.format("--release-version", minorVersion(previousRelease(release)));
+      }
+      serve(three);
+      LabClient client = clientWithLongTimeouts(nodes);
+      client.awaitQuorum(3, 3);
+      write(client, "orders", 100);
+      LabKubectl kubectl = new LabKubectl(nodes.machine());
+      Runbook running = Runbook.of(RUNNING);
+      kubectl.run(running.block(
+          "upgrade --metadata", "--metadata 4.3", "--release-version " + minorVersion(release)));
+      assertEquals("1", level(kubectl, "kraft.version"));
+
+      three.get(2).kill().loseDisk().format().startAndAwaitClientPort();
+      awaitFullIsr(kubectl);
+      String twice = quorum(kubectl);
+      assertTrue(twice.contains("Observer"), twice);
+      Matcher lost = LOST.matcher(twice);
+      assertTrue(lost.find(), twice);
+      kubectl.mount(
+          "kafka-2", options(nodes, 2).with("listeners", "PLAINTEXT://:9092,CONTROLLER://:9093"));
+      Runbook disk = Runbook.of(DISK);
+      repeat(kubectl, disk.block("remove-controller", "DIRECTORY_ID", lost.group(1)));
+      String said = repeat(kubectl, disk.block("add-controller"));
+      assertTrue(said.contains("CONTROLLER://kafka-2.kafka.kafka.svc.cluster.local:9093"), said);
+      assertEquals(Set.of(0, 1, 2), client.awaitQuorum(3, 3).voters());
+
+      three.get(0).stop();
+      write(client, "later", 10);
+      assertEquals(100, client.consume("orders", "all", 100));
+    }
+  }
+
+  /** Retries a command while the controllers elect a leader, as the runbook instructs. */
+  static String repeat(LabKubectl kubectl, String command) throws Exception {
+    BareNode.ProcessResult ended = kubectl.tryRun(command);
+    for (int i = 0; i < 10 && ended.output().contains("NotLeaderOrFollowerException"); i++) {
+      Thread.sleep(2_000);
+      ended = kubectl.tryRun(command);
+    }
+    assertEquals(0, ended.exit(), ended::toString);
+    return ended.output();
+  }
+
+  private static LabClient clientWithLongTimeouts(BareNodes nodes) throws Exception {
+    LabClient client = nodes.client(0, 1, 2);
+    client.setTimeoutSeconds(150);
+    client.with(
+        "default.api.timeout.ms=120000",
+        "request.timeout.ms=20000",
+        "delivery.timeout.ms=120000",
+        "max.block.ms=120000");
+    return client;
+  }
+
+  /** Creates a topic with the cluster defaults and produces to it with acks=all. */
+  private static void write(LabClient client, String topic, int records) throws Exception {
+    assertEquals(3, client.createTopic(topic).replicationFactor());
+    assertEquals(records, client.produce(topic, records));
+  }
+
+  private static String quorum(LabKubectl kubectl) throws Exception {
+    return kubectl.run(Runbook.of(DISK).block("describe --replication"));
+  }
+
+  private static String level(LabKubectl kubectl, String feature) throws Exception {
+    String all = kubectl.run(Runbook.of(RUNNING).block("9092 describe\n"));
+    Matcher level = Pattern.compile(
+            "Feature: " + Pattern.quote(feature) + "\\s.*FinalizedVersionLevel: (\\S+)")
+        .matcher(all);
+    assertTrue(level.find(), all);
+    return level.group(1);
+  }
+
+  @Reproduces(value = "KK9510", from = "4.1")
+  void documentedCommandChangesMinIsrImmediately(String release) throws Exception {
+    LabKubectl.assumeTools(release);
+    try (BareNodes nodes = BareNodes.of(release)) {
+      BareNode node = nodes.node(0, nodes.combined(0, 0).with("min.insync.replicas", "1"));
+      node.format().startAndAwaitClientPort();
+      LabClient client = nodes.client(0);
+      client.createTopic("orders", 1, 1);
+      node.stop()
+          .configure(node.options().with("min.insync.replicas", "2"))
+          .startAndAwaitClientPort();
+      assertEquals("1", client.topicOptions("orders").get("min.insync.replicas").value());
+      String command = Runbook.of("docs/rules/KK9510-min-isr-change-ignored.md")
+          .block("kafka-configs.sh", "mvn kafka-k3s:generate -Dkafka-k3s.accept=KK9510\n", "");
+      new LabKubectl(nodes.machine()).run(command);
+      assertEquals("2", client.topicOptions("orders").get("min.insync.replicas").value());
+    }
+  }
+
+  @Reproduces({"KK9505", "KK9508"})
+  void documentedCommandsReassignReplicasAndUnregisterBroker(String release) throws Exception {
+    LabKubectl.assumeTools(release);
+    try (BareNodes nodes = BareNodes.of(release)) {
+      nodes.node(0, nodes.combined(0, 0)).format().startAndAwaitClientPort();
+      LabClient client = nodes.client(0);
+      client.createTopic("orders", 2, 1);
+      assertEquals(100, client.produce("orders", 100));
+      BareNode second = nodes.node(1, nodes.broker(1, 0)).format().startAndAwaitClientPort();
+      nodes.node(2, nodes.broker(2, 0)).format().startAndAwaitClientPort();
+      client.awaitQuorum(1, 3);
+      assertEquals(Set.of(0), client.partitions("orders").get(0).replicas());
+
+      LabKubectl kubectl = new LabKubectl(nodes.machine());
+      kubectl.run(Runbook.of("docs/rules/KK9508-replication-changed.md")
+          .block("reassignment.json", "100 101 102", "0 1 2"));
+      awaitFullIsr(kubectl);
+      for (LabClient.Partition partition : client.partitions("orders")) {
+        assertEquals(Set.of(0, 1, 2), partition.replicas());
+      }
+
+      second.stop();
+      String forgotten = kubectl.run(Runbook.of("docs/rules/KK9505-broker-removed.md")
+          .block("unregister", "--id 104", "--id 1"));
+      assertTrue(forgotten.contains("no longer registered"), forgotten);
+    }
+  }
+}
