@@ -19,7 +19,7 @@ public final class PageFiles {
 
   /** The pages about ecosystem tools. The first page has the kafka.yaml that they all share. */
   private static final List<String> ECOSYSTEM_PAGES =
-      List.of("companions", "kafka-streams", "kafka-connect", "schema-registry", "web-ui");
+      List.of("ecosystem-tools", "kafka-streams", "kafka-connect", "schema-registry", "web-ui");
 
   private PageFiles() {}
 

@@ -2,7 +2,6 @@ package io.github.kafkak3s.mojo;
 
 import io.github.kafkak3s.core.diagnostics.NearestName;
 import io.github.kafkak3s.core.diagnostics.RuleTable;
-import io.github.kafkak3s.lint.RulePages;
 import io.github.kafkak3s.operations.status.CommittedManifests;
 import java.io.File;
 import java.nio.file.Path;
@@ -53,12 +52,10 @@ public final class ExplainMojo extends AbstractClusterMojo {
       return;
     }
     if (page != null) {
-      String name = page.endsWith(".md") ? page.substring(0, page.length() - 3) : page;
-      String file = name + ".md";
-      String text = RulePages.text(file)
-          .orElseThrow(() -> new MojoFailureException("there is no page docs/" + file));
+      String name = ManualPages.canonicalName(page);
+      String text = ManualPages.text(name);
       print(
-          file.equals(GitOpsPage.NAME)
+          GitOpsPage.NAME.equals(name + ".md")
               ? GitOpsPage.filled(text, module())
               : new ClusterPage(module(), name, environment, pod).of(text, clusters()));
       return;

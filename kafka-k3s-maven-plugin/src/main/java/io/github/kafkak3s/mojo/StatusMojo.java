@@ -51,7 +51,7 @@ public final class StatusMojo extends AbstractGoalMojo {
   private String context;
 
   /**
-   * A directory of saved kubectl output to read instead of querying a cluster. docs/running.md
+   * A directory of saved kubectl output to read instead of querying a cluster. docs/status.md
    * describes how to save it. If it has a {@code committed} subdirectory, that replaces the
    * committed manifests.
    */

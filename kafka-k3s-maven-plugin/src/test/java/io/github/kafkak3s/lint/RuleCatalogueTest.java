@@ -93,7 +93,7 @@ class RuleCatalogueTest {
         .map(Rule::id)
         .sorted()
         .collect(Collectors.joining(", "));
-    assertTrue(manual.contains("infos that lead to no change: " + uncounted + " |"), uncounted);
+    assertTrue(manual.contains("Infos that need no action: " + uncounted + " |"), uncounted);
   }
 
   @TestFactory

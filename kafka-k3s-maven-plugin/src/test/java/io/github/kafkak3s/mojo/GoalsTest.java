@@ -99,7 +99,9 @@ class GoalsTest {
   @MojoParameter(name = "page", value = "replace-disks")
   void explainFailsForUnknownPage(ExplainMojo explain) {
     MojoFailureException fault = assertThrows(MojoFailureException.class, explain::execute);
-    assertEquals("there is no page docs/replace-disks.md", fault.getMessage());
+    assertTrue(
+        fault.getMessage().startsWith("there is no page docs/replace-disks.md; did you mean"),
+        fault::getMessage);
   }
 
   /** Users may not have the docs directory, so messages must offer an {@code explain} command. */

@@ -20,7 +20,7 @@ class RenovateTest {
 
   @Test
   void regexMatchesKafkaVersionAndDigest() throws IOException {
-    String page = Files.readString(Path.of("../docs/running.md"));
+    String page = Files.readString(Path.of("../docs/kafka-upgrades.md"));
     String json = page.substring(page.indexOf("```json\n") + 8);
     YamlNode manager = YamlReader.readOne(
             "renovate.json",

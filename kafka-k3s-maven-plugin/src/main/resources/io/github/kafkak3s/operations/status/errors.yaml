@@ -328,7 +328,7 @@ kafka:  # Kafka, its JVM and start scripts
   rule: KK5020
 - sign: PKIX path building failed|does not chain with any of the trust anchors
   what: The certificate of Kafka is not signed by the CA in ca.crt
-  help: restore the Secret with the previous CA; rotating the CA takes three steps (docs/security.md, "Another authority").
+  help: restore the Secret with the previous CA; rotating the CA takes three Secret updates (docs/rotating-the-ca.md).
     If a pod stays unready then, {unready}
 - sign: No (?:subject alternative DNS )?name matching (\S+)
   what: The certificate of Kafka does not have the host name $1

@@ -44,7 +44,7 @@ public class SecuredClusterTest {
       assertEquals(5, cluster.as(totals).produce("totals-app-sum-changelog", 5));
       assertEquals(5, cluster.as(totals).consume("totals-app-sum-changelog", "totals-app", 5));
       assertRefused("TopicAuthorization", cluster, totals, "produce", "orders.placed", "1");
-      String list = Runbook.of("docs/running.md")
+      String list = Runbook.of("docs/kafka-tools.md")
           .block("--command-config", "kafka-0.kafka.kafka", "orders-0.orders.orders");
       String topics = cluster.kubectl().run(list);
       assertTrue(topics.contains("orders.placed"), topics);

@@ -82,7 +82,7 @@ class LostDiskConsequences {
 
     // Convert to a dynamic quorum, which identifies voters by directory ID.
     kubectl.run(cluster
-        .runbook("docs/running.md", POD)
+        .runbook("docs/kafka-upgrades.md", POD)
         .block("upgrade --metadata", "--metadata 4.3", "--feature kraft.version=1"));
     loseDisk(cluster, page, kubectl);
     assertFalse(client.awaitQuorum(3, 3).observers().contains(1));

@@ -24,7 +24,7 @@ import java.util.regex.Pattern;
  * given release; upgrade tests start on the previous minor version.
  */
 public class RunbookConsequences {
-  private static final String RUNNING = "docs/running.md";
+  private static final String UPGRADES = "docs/kafka-upgrades.md";
   private static final String DISK = "docs/replace-a-disk.md";
   private static final Pattern LOST = Pattern.compile("(?m)^2\\s+(\\S+)\\s.*\\sFollower\\s*$");
 
@@ -101,9 +101,9 @@ public class RunbookConsequences {
       }
       LabKubectl kubectl = new LabKubectl(newer);
       awaitFullIsr(kubectl);
-      Runbook running = Runbook.of(RUNNING);
+      Runbook upgrades = Runbook.of(UPGRADES);
       String said =
-          kubectl.run(running.block("upgrade --metadata", " 4.3", " " + minorVersion(release)));
+          kubectl.run(upgrades.block("upgrade --metadata", " 4.3", " " + minorVersion(release)));
       assertTrue(said.contains("metadata.version was upgraded"), said);
       assertEquals("0", level(kubectl, "kraft.version"));
       assertTrue(level(kubectl, "metadata.version").startsWith(minorVersion(release)));
@@ -135,8 +135,8 @@ public class RunbookConsequences {
       client.awaitQuorum(3, 3);
       write(client, "orders", 100);
       LabKubectl kubectl = new LabKubectl(nodes.machine());
-      Runbook running = Runbook.of(RUNNING);
-      kubectl.run(running.block(
+      Runbook upgrades = Runbook.of(UPGRADES);
+      kubectl.run(upgrades.block(
           "upgrade --metadata", "--metadata 4.3", "--release-version " + minorVersion(release)));
       assertEquals("1", level(kubectl, "kraft.version"));
 
@@ -193,7 +193,7 @@ public class RunbookConsequences {
   }
 
   private static String level(LabKubectl kubectl, String feature) throws Exception {
-    String all = kubectl.run(Runbook.of(RUNNING).block("9092 describe\n"));
+    String all = kubectl.run(Runbook.of(UPGRADES).block("9092 describe\n"));
     Matcher level = Pattern.compile(
             "Feature: " + Pattern.quote(feature) + "\\s.*FinalizedVersionLevel: (\\S+)")
         .matcher(all);

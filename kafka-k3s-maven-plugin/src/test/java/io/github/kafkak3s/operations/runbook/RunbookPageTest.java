@@ -46,7 +46,23 @@ class RunbookPageTest {
   }
 
   @ParameterizedTest
-  @ValueSource(strings = {DISK, "running", "growing", "topics", "security", "protection"})
+  @ValueSource(
+      strings = {
+        DISK,
+        "kafka-tools",
+        "kafka-upgrades",
+        "network-policies",
+        "protection",
+        "rolling-updates",
+        "running",
+        "scaling",
+        "security",
+        "status",
+        "stop-or-remove",
+        "topics",
+        "troubleshooting",
+        "upgrading"
+      })
   void replacesAllExampleNames(String name) throws IOException {
     assertTrue(RunbookPage.isRunbook(name, page(name)));
     String own = page(name, "smallest", null);
@@ -95,6 +111,6 @@ class RunbookPageTest {
 
   @Test
   void usesFuturePodNamesForSingleNodeCluster() throws IOException {
-    assertHas(page("growing", "single", null), "-1` and `", "-2`");
+    assertHas(page("scaling", "single", null), "-1` and `", "-2`");
   }
 }

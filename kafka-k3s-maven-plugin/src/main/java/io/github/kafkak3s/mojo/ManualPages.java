@@ -1,0 +1,58 @@
+package io.github.kafkak3s.mojo;
+
+import io.github.kafkak3s.core.diagnostics.NearestName;
+import io.github.kafkak3s.lint.RulePages;
+import java.util.List;
+import java.util.Map;
+import java.util.regex.Pattern;
+import org.apache.maven.plugin.MojoFailureException;
+
+/** Resolves the page names that {@code explain -Dpage} accepts. */
+final class ManualPages {
+  private static final String EXTENSION = ".md";
+  private static final String INDEX = "README.md";
+  private static final Pattern PAGE_LINK = Pattern.compile("]\\(([a-z0-9-]+)\\.md\\)");
+
+  /** Maps former page names to current ones. Users may have scripted them, so keep every entry. */
+  private static final Map<String, String> ALIASES = Map.of(
+      "companions", "ecosystem-tools",
+      "growing", "scaling",
+      "living-with-findings", "managing-findings",
+      "outside", "external-access");
+
+  private ManualPages() {}
+
+  /** Returns the current name of a page, given its name, its file name or an alias. */
+  static String canonicalName(String page) {
+    String name =
+        page.endsWith(EXTENSION) ? page.substring(0, page.length() - EXTENSION.length()) : page;
+    return ALIASES.getOrDefault(name, name);
+  }
+
+  /**
+   * Returns the Markdown text of a page.
+   *
+   * @throws MojoFailureException if the page does not exist; the message lists the known pages
+   */
+  static String text(String name) throws MojoFailureException {
+    return RulePages.text(name + EXTENSION).orElseThrow(() -> unknownPage(name));
+  }
+
+  /** Returns the sorted names of the pages that the manual's index links to. */
+  static List<String> names() {
+    return PAGE_LINK
+        .matcher(RulePages.text(INDEX).orElseThrow())
+        .results()
+        .map(link -> link.group(1))
+        .distinct()
+        .sorted()
+        .toList();
+  }
+
+  private static MojoFailureException unknownPage(String name) {
+    List<String> names = names();
+    String hint = NearestName.hint(name, names);
+    return new MojoFailureException("there is no page docs/%s.md%s\nAvailable pages: %s"
+        .formatted(name, hint.isEmpty() ? "" : "; " + hint, String.join(", ", names)));
+  }
+}

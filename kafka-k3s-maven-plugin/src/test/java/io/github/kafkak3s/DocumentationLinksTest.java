@@ -1,0 +1,178 @@
+package io.github.kafkak3s;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+
+import java.io.IOException;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.FileVisitResult;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.SimpleFileVisitor;
+import java.nio.file.attribute.BasicFileAttributes;
+import java.util.ArrayList;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Locale;
+import java.util.Set;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** Tests that links in Markdown files, and page names in the plugin's messages, have a target. */
+class DocumentationLinksTest {
+  private static final Path ROOT = CaseFiles.repository();
+  private static final Pattern CODE_BLOCK = Pattern.compile("(?ms)^ *```.*?^ *```$");
+  private static final Pattern INLINE_CODE = Pattern.compile("`[^`\n]*`");
+  private static final Pattern RELATIVE_LINK =
+      Pattern.compile("]\\((?![a-z]+:)([^)#\\s]*)(?:#([^)\\s]*))?\\)");
+  private static final Pattern HEADING = Pattern.compile("(?m)^#+ (.*)$");
+  private static final Pattern HTML_ANCHOR = Pattern.compile("<a id=\"([^\"]+)\">");
+
+  /** Matches a page's path, and the section title that a message may quote after it. */
+  private static final Pattern PAGE_PATH =
+      Pattern.compile("(?<![\\w/])(docs/[\\w./-]+\\.(?:md|json))(?:,\\s+\\\\?\"([^\"\\\\]+))?");
+
+  private static final Pattern PAGE_OPTION = Pattern.compile("-Dpage=([a-z][a-z0-9-]*)");
+
+  @Test
+  void markdownLinksHaveTargets() throws IOException {
+    List<Path> pages = markdownFiles();
+    assertFalse(pages.isEmpty());
+    List<String> broken = new ArrayList<>();
+    for (Path page : pages) {
+      brokenLinks(page).forEach(link -> broken.add(ROOT.relativize(page) + ": " + link));
+    }
+    assertEquals(List.of(), broken);
+  }
+
+  @Test
+  void pagesNamedInSourcesAndDocsExist() throws IOException {
+    List<Path> files = new ArrayList<>(markdownFiles());
+    for (Path file : filesUnder(ROOT.resolve("kafka-k3s-maven-plugin/src"))) {
+      Path sourceRoot = ROOT.relativize(file).getName(2);
+      if (Set.of("main", "runtime").contains(sourceRoot.toString())) {
+        files.add(file);
+      }
+    }
+    List<String> missing = new ArrayList<>();
+    for (Path file : files) {
+      missingPages(read(file)).forEach(page -> missing.add(ROOT.relativize(file) + ": " + page));
+    }
+    assertEquals(List.of(), missing);
+  }
+
+  @Test
+  void detectsMissingFileAndMissingAnchor(@TempDir Path directory) throws IOException {
+    Path page = Files.writeString(directory.resolve("page.md"), """
+        # Use `--force`, or not?
+
+        [ok](#use---force-or-not) [ok](page.md) [ok](https://example.org/#x) `[code](none.md)`
+        [file](other.md) [anchor](page.md#comment)
+
+        ```sh
+        # comment
+        ```
+        """);
+    assertEquals(List.of("other.md", "page.md#comment"), brokenLinks(page));
+  }
+
+  @Test
+  void detectsMissingPageAndMissingSection() throws IOException {
+    assertEquals(
+        List.of("docs/none.md", "docs/lint.md, \"No such section", "-Dpage=none"),
+        missingPages("docs/lint.md docs/none.md docs/lint.md, \"No such section\" -Dpage=none"));
+  }
+
+  private static List<String> brokenLinks(Path page) throws IOException {
+    List<String> broken = new ArrayList<>();
+    Matcher link = RELATIVE_LINK.matcher(INLINE_CODE.matcher(prose(page)).replaceAll(""));
+    while (link.find()) {
+      Path target = link.group(1).isEmpty() ? page : page.resolveSibling(link.group(1));
+      String anchor = link.group(2);
+      if (!Files.exists(target) || (anchor != null && !anchors(target).contains(anchor))) {
+        broken.add(link.group(1) + (anchor == null ? "" : "#" + anchor));
+      }
+    }
+    return broken;
+  }
+
+  private static List<String> missingPages(String text) throws IOException {
+    List<String> missing = new ArrayList<>();
+    Matcher path = PAGE_PATH.matcher(text);
+    while (path.find()) {
+      Path page = ROOT.resolve(path.group(1));
+      String section = path.group(2);
+      if (!Files.exists(page) || (section != null && !hasSection(page, section))) {
+        missing.add(path.group());
+      }
+    }
+    Matcher option = PAGE_OPTION.matcher(text);
+    while (option.find()) {
+      if (!Files.exists(ROOT.resolve("docs/" + option.group(1) + ".md"))) {
+        missing.add(option.group());
+      }
+    }
+    return missing;
+  }
+
+  /** Returns whether a heading contains the title, because messages may shorten a title. */
+  private static boolean hasSection(Path page, String title) throws IOException {
+    return anchors(page).stream().anyMatch(anchor -> anchor.contains(toAnchor(title)));
+  }
+
+  /** Returns the anchors that GitHub generates for a page, and the page's explicit anchors. */
+  private static Set<String> anchors(Path page) throws IOException {
+    String text = prose(page);
+    Set<String> anchors = new HashSet<>();
+    Matcher heading = HEADING.matcher(text);
+    while (heading.find()) {
+      String base = toAnchor(heading.group(1));
+      String anchor = base;
+      for (int duplicate = 1; !anchors.add(anchor); duplicate++) {
+        anchor = base + "-" + duplicate;
+      }
+    }
+    HTML_ANCHOR.matcher(text).results().forEach(anchor -> anchors.add(anchor.group(1)));
+    return anchors;
+  }
+
+  private static String toAnchor(String heading) {
+    return heading.toLowerCase(Locale.ROOT).replaceAll("[^\\w\\s-]", "").replaceAll("\\s", "-");
+  }
+
+  private static String prose(Path page) throws IOException {
+    return CODE_BLOCK.matcher(read(page)).replaceAll("");
+  }
+
+  /** Reads a file leniently, because some resources are binary. */
+  private static String read(Path file) throws IOException {
+    return new String(Files.readAllBytes(file), StandardCharsets.UTF_8).replace("\r\n", "\n");
+  }
+
+  private static List<Path> markdownFiles() throws IOException {
+    return filesUnder(ROOT).stream()
+        .filter(file -> file.toString().endsWith(".md"))
+        .toList();
+  }
+
+  private static List<Path> filesUnder(Path root) throws IOException {
+    List<Path> files = new ArrayList<>();
+    Files.walkFileTree(root, new SimpleFileVisitor<>() {
+      @Override
+      public FileVisitResult preVisitDirectory(Path directory, BasicFileAttributes attributes) {
+        return directory.endsWith("target") || directory.endsWith(".git")
+            ? FileVisitResult.SKIP_SUBTREE
+            : FileVisitResult.CONTINUE;
+      }
+
+      @Override
+      public FileVisitResult visitFile(Path file, BasicFileAttributes attributes) {
+        files.add(file);
+        return FileVisitResult.CONTINUE;
+      }
+    });
+    return files;
+  }
+}
