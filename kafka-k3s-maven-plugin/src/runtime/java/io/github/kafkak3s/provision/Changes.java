@@ -1,6 +1,5 @@
 package io.github.kafkak3s.provision;
 
-import java.io.PrintStream;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -8,125 +7,173 @@ import java.util.Map;
 import java.util.concurrent.ExecutionException;
 import java.util.function.Supplier;
 import org.apache.kafka.common.KafkaFuture;
+import org.apache.kafka.common.errors.InvalidPartitionsException;
+import org.apache.kafka.common.errors.InvalidReplicationFactorException;
+import org.apache.kafka.common.errors.RetriableException;
+import org.apache.kafka.common.errors.SecurityDisabledException;
 import org.apache.kafka.common.errors.TimeoutException;
+import org.apache.kafka.common.errors.TopicExistsException;
 
-/** What differs between the desired state and the cluster. */
+/** The Admin API requests that bring the cluster to the desired state. */
 final class Changes {
-  /** The order of changes. */
+  /** The order in which changes are applied. */
   enum Stage {
-    /** New ACLs that deny, and topics to delete, whose names may collide with new ones. */
+    /** New deny ACLs, and topic deletions, because the names may collide with new topics. */
     RESTRICT,
-    /** Everything else. */
+    /** Everything that belongs to no other stage. */
     SET,
-    /** Old ACLs that deny. */
+    /** Deletions of deny ACLs. */
     RELAX,
-    /** Passwords: users can connect once everything that they need exists. */
-    ADMIT,
-    /** May have to wait until every node runs the new release. */
-    RAISE
+    /** Passwords, so that users can connect only once their topics and ACLs exist. */
+    PASSWORDS,
+    /** Feature levels, which Kafka rejects until every node runs the new release. */
+    FEATURES
   }
 
-  /** Returns whether a change has reached the brokers. */
-  interface Look {
-    boolean isKnown() throws ExecutionException, InterruptedException;
+  /** Checks whether a change that the controller has accepted has reached the brokers. */
+  interface PropagationCheck {
+    boolean hasPropagated() throws ExecutionException, InterruptedException;
+  }
+
+  /** A change that Kafka has rejected, or a comparison that could not be made. */
+  static final class Failure {
+    private final Stage stage;
+    private final String change;
+    private final Throwable cause;
+
+    Failure(Stage stage, String change, Throwable cause) {
+      this.stage = stage;
+      this.change = change;
+      this.cause = cause;
+    }
+
+    /** Returns the description of the change. */
+    String change() {
+      return change;
+    }
+
+    /**
+     * Returns whether a retry may succeed: brokers register one by one, ACLs need an active
+     * controller that has restarted with an authorizer, and features need all nodes upgraded.
+     */
+    boolean isTemporary() {
+      return cause instanceof RetriableException
+          || cause instanceof InvalidReplicationFactorException
+          || cause instanceof SecurityDisabledException
+          || stage == Stage.FEATURES;
+    }
+
+    /** Returns whether another run applied the change, and the comparison saw stale metadata. */
+    boolean isAlreadyApplied() {
+      return cause instanceof TopicExistsException || cause instanceof InvalidPartitionsException;
+    }
+
+    @Override
+    public String toString() {
+      return change + ": " + Log.reason(cause);
+    }
   }
 
   private static final class Change {
     private final Stage stage;
-    private final String text;
-    private final Supplier<KafkaFuture<Void>> action;
-    private final Look look;
-    private KafkaFuture<Void> done;
+    private final String description;
+    private final Supplier<KafkaFuture<Void>> request;
 
-    private Change(Stage stage, String text, Supplier<KafkaFuture<Void>> action, Look look) {
+    /** Null if the controller's response is enough. */
+    private final PropagationCheck check;
+
+    private Change(
+        Stage stage,
+        String description,
+        Supplier<KafkaFuture<Void>> request,
+        PropagationCheck check) {
       this.stage = stage;
-      this.text = text;
-      this.action = action;
-      this.look = look;
+      this.description = description;
+      this.request = request;
+      this.check = check;
     }
   }
 
-  private static final Look AT_ONCE = () -> true;
-
-  private static final long LOOK_MILLIS = 1_000;
-
-  private static final int MAX_LOOKS = 30;
+  private static final long CHECK_MILLIS = 1_000;
+  private static final int MAX_CHECKS = 30;
 
   private final List<Change> changes = new ArrayList<>();
-  private final List<String> impossible = new ArrayList<>();
-  private final Map<String, Throwable> failed = new LinkedHashMap<>();
+  private final List<String> refused = new ArrayList<>();
+  private final List<Failure> failures = new ArrayList<>();
 
   /**
    * Adds a change.
    *
-   * @param text one line that says it
+   * @param description the line that is logged when the change is done
    */
-  void add(Stage stage, String text, Supplier<KafkaFuture<Void>> change) {
-    add(stage, text, change, AT_ONCE);
+  void add(Stage stage, String description, Supplier<KafkaFuture<Void>> request) {
+    add(stage, description, request, null);
   }
 
-  /** Adds a change that is done when the brokers know of it. */
-  void add(Stage stage, String text, Supplier<KafkaFuture<Void>> change, Look look) {
-    changes.add(new Change(stage, text, change, look));
+  /** Adds a change that is done only when it has reached the brokers. */
+  void add(
+      Stage stage,
+      String description,
+      Supplier<KafkaFuture<Void>> request,
+      PropagationCheck check) {
+    changes.add(new Change(stage, description, request, check));
   }
 
-  /** Adds a comparison that has failed; changes that do not depend on it are made. */
-  void fail(String text, Throwable cause) {
-    failed.put(text, cause);
+  /** Records a failed comparison. Changes that do not depend on it are still applied. */
+  void fail(Stage stage, String description, Throwable cause) {
+    failures.add(new Failure(stage, description, cause));
   }
 
-  /** Adds a change that Kafka cannot make, with what to do instead. */
-  void refuse(String text) {
-    impossible.add(text);
+  /** Records a difference that cannot be applied, as a message that says what to do instead. */
+  void refuse(String message) {
+    refused.add(message);
   }
 
-  /** Returns the changes that Kafka cannot make. */
-  List<String> impossible() {
-    return impossible;
+  /** Returns the messages given to {@link #refuse}. */
+  List<String> refused() {
+    return refused;
   }
 
   /**
-   * Makes the changes, those of one stage at the same time, and prints a line for each that is
-   * done.
-   *
-   * @return those that have failed, each with its cause
+   * Applies the changes stage by stage, concurrently within a stage, and logs each that succeeds.
+   * After a failure, later stages are skipped, except for passwords: a broken topic must not lock
+   * users out.
    */
-  Map<String, Throwable> make(PrintStream out) throws InterruptedException {
-    boolean isStopped = false;
+  List<Failure> apply(Log log) throws InterruptedException {
+    boolean hasFailed = false;
     for (Stage stage : Stage.values()) {
-      // A topic that fails is no reason to keep users out.
-      boolean isNext = !isStopped || stage == Stage.ADMIT;
-      List<Change> started = new ArrayList<>();
+      Map<Change, KafkaFuture<Void>> started = new LinkedHashMap<>();
       for (Change change : changes) {
-        if (change.stage == stage && isNext) {
-          change.done = change.action.get();
-          started.add(change);
+        if (change.stage == stage && (!hasFailed || stage == Stage.PASSWORDS)) {
+          started.put(change, change.request.get());
         }
       }
-      for (Change change : started) {
+      for (Map.Entry<Change, KafkaFuture<Void>> response : started.entrySet()) {
+        Change change = response.getKey();
         try {
-          change.done.get();
-          await(change.look);
-          out.println(change.text);
+          response.getValue().get();
+          if (change.check != null) {
+            awaitPropagation(change.check);
+          }
+          log.line(change.description);
         } catch (ExecutionException e) {
-          failed.put(change.text, e.getCause());
-          isStopped = true;
+          fail(stage, change.description, e.getCause());
+          hasFailed = true;
         }
       }
     }
-    return failed;
+    return failures;
   }
 
-  private static void await(Look look) throws ExecutionException, InterruptedException {
-    for (int looks = 0; look != AT_ONCE; looks++) {
-      if (looks == MAX_LOOKS) {
-        throw new ExecutionException(
-            new TimeoutException("the change has not reached the brokers yet"));
-      }
-      Thread.sleep(LOOK_MILLIS);
-      if (look.isKnown()) {
+  private static void awaitPropagation(PropagationCheck check)
+      throws ExecutionException, InterruptedException {
+    for (int attempt = 0; attempt < MAX_CHECKS; attempt++) {
+      Thread.sleep(CHECK_MILLIS);
+      if (check.hasPropagated()) {
         return;
       }
     }
+    throw new ExecutionException(
+        new TimeoutException("the change has not reached the brokers yet"));
   }
 }

@@ -10,53 +10,53 @@ import java.util.Map;
 import java.util.TreeMap;
 
 /**
- * The desired state of a cluster: one item on each line, its words separated by blanks. Empty lines
- * and comments, which start with {@code #}, are ignored.
+ * The desired state of a cluster: one item per line, with tokens separated by spaces. Empty lines
+ * and comments, which start with {@code #}, are ignored. So are items of an unknown kind.
  */
 final class DesiredState {
   /** One line: {@code topic orders.placed partitions=12}. */
   static final class Item {
-    private final String[] words;
+    private final String[] tokens;
 
     private Item(String line) {
-      this.words = line.split("\\s+");
+      this.tokens = line.split("\\s+");
     }
 
     private String kind() {
-      return words[0];
+      return tokens[0];
     }
 
-    /** Returns the name, the second word. */
+    /** Returns the second token; the first is the kind. */
     String name() {
-      return words[1];
+      return tokens[1];
     }
 
-    /** Returns a word, counted from 0. */
-    String word(int index) {
-      return words[index];
+    /** Returns the token at a zero-based index. */
+    String token(int index) {
+      return tokens[index];
     }
 
-    /** Returns whether it is to be deleted. */
+    /** Returns whether the topic or user is to be deleted. */
     boolean isAbsent() {
-      return words.length > 2 && words[2].equals("absent");
+      return tokens.length > 2 && tokens[2].equals("absent");
     }
 
-    /** Returns a word, or a default if the line is shorter. */
-    String word(int index, String missing) {
-      return index < words.length ? words[index] : missing;
+    /** Returns a token, or a default if the line is shorter. */
+    String token(int index, String missing) {
+      return index < tokens.length ? tokens[index] : missing;
     }
 
-    /** Returns the words {@code name=value} after the item's name, sorted by name; a new map. */
+    /** Returns a new sorted map of the {@code name=value} tokens after the item's name. */
     Map<String, String> options() {
       return options(2);
     }
 
     private Map<String, String> options(int first) {
       Map<String, String> options = new TreeMap<>();
-      for (int i = first; i < words.length; i++) {
-        int equals = words[i].indexOf('=');
+      for (int i = first; i < tokens.length; i++) {
+        int equals = tokens[i].indexOf('=');
         if (equals > 0) {
-          options.put(words[i].substring(0, equals), words[i].substring(equals + 1));
+          options.put(tokens[i].substring(0, equals), tokens[i].substring(equals + 1));
         }
       }
       return options;
@@ -64,31 +64,32 @@ final class DesiredState {
 
     @Override
     public String toString() {
-      return String.join(" ", words);
+      return String.join(" ", tokens);
     }
   }
 
   private final List<Item> items = new ArrayList<>();
 
-  /** Reads a file, or all files of a directory whose names end with {@code .state}. */
-  DesiredState(Path path) throws IOException {
-    if (Files.isDirectory(path)) {
-      try (DirectoryStream<Path> files = Files.newDirectoryStream(path, "*.state")) {
-        for (Path file : files) {
-          read(file);
-        }
-      }
-    } else {
-      read(path);
-    }
-  }
-
-  private void read(Path file) throws IOException {
-    for (String line : Files.readAllLines(file)) {
+  DesiredState(List<String> lines) {
+    for (String line : lines) {
       if (!line.isBlank() && !line.startsWith("#")) {
         items.add(new Item(line.strip()));
       }
     }
+  }
+
+  /** Reads a file, or all {@code *.state} files of a directory. */
+  static DesiredState read(Path path) throws IOException {
+    if (!Files.isDirectory(path)) {
+      return new DesiredState(Files.readAllLines(path));
+    }
+    List<String> lines = new ArrayList<>();
+    try (DirectoryStream<Path> files = Files.newDirectoryStream(path, "*.state")) {
+      for (Path file : files) {
+        lines.addAll(Files.readAllLines(file));
+      }
+    }
+    return new DesiredState(lines);
   }
 
   /** Returns the items of a kind, in order. */
@@ -102,7 +103,7 @@ final class DesiredState {
     return found;
   }
 
-  /** Returns the options of all items of a kind without names, {@code feature group.version=1}. */
+  /** Merges the options of items that have no name, such as {@code feature group.version=1}. */
   Map<String, String> options(String kind) {
     Map<String, String> options = new TreeMap<>();
     for (Item item : of(kind)) {

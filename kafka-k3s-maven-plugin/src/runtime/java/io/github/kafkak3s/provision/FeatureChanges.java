@@ -11,11 +11,8 @@ import org.apache.kafka.clients.admin.FeatureUpdate.UpgradeType;
 import org.apache.kafka.clients.admin.FinalizedVersionRange;
 import org.apache.kafka.clients.admin.UpdateFeaturesOptions;
 
-/** Raises the features of the cluster, {@code metadata.version} among them; lowers none. */
+/** Raises feature levels such as {@code metadata.version}. It never lowers a level. */
 final class FeatureChanges {
-  /** The start of the line that says such a change. */
-  static final String TEXT = "features: ";
-
   private final Admin admin;
   private final Changes changes;
 
@@ -31,19 +28,19 @@ final class FeatureChanges {
     Map<String, FinalizedVersionRange> features =
         admin.describeFeatures().featureMetadata().get().finalizedFeatures();
     Map<String, FeatureUpdate> updates = new HashMap<>();
-    List<String> words = new ArrayList<>();
+    List<String> differences = new ArrayList<>();
     levels.forEach((name, text) -> {
       short level = Short.parseShort(text);
-      int now = features.containsKey(name) ? features.get(name).maxVersionLevel() : 0;
-      if (now < level) {
+      int actual = features.containsKey(name) ? features.get(name).maxVersionLevel() : 0;
+      if (actual < level) {
         updates.put(name, new FeatureUpdate(level, UpgradeType.UPGRADE));
-        words.add(name + "=" + level + " (was " + now + ")");
+        differences.add(name + "=" + level + " (was " + actual + ")");
       }
     });
     if (!updates.isEmpty()) {
       changes.add(
-          Changes.Stage.RAISE,
-          TEXT + String.join(", ", words),
+          Changes.Stage.FEATURES,
+          "features: " + String.join(", ", differences),
           () -> admin.updateFeatures(updates, new UpdateFeaturesOptions()).all());
     }
   }

@@ -19,8 +19,8 @@ import org.apache.kafka.common.resource.ResourcePattern;
 import org.apache.kafka.common.resource.ResourceType;
 
 /**
- * Compares the declared ACLs of users with those in the cluster. ACLs of other principals stay. New
- * rules that deny come first, and old ones go last, so that no right is wider in between.
+ * Compares the ACLs of the declared users with the cluster. ACLs of other principals are kept. Deny
+ * rules are added first and removed last, so no user temporarily has more access than declared.
  */
 final class PermissionChanges {
   private static final String USER = "User:";
@@ -30,51 +30,52 @@ final class PermissionChanges {
   private final Changes changes;
 
   /** The part of a principal before the user's name. */
-  private final String principal;
+  private final String principalPrefix;
 
   /**
-   * Makes a comparison.
+   * Creates a comparison.
    *
    * @param byCertificate whether users authenticate with certificates, whose subject is their name
    */
   PermissionChanges(Admin admin, Changes changes, boolean byCertificate) {
     this.admin = admin;
     this.changes = changes;
-    this.principal = byCertificate ? USER + "CN=" : USER;
+    this.principalPrefix = byCertificate ? USER + "CN=" : USER;
   }
 
   /**
    * Compares ACLs.
    *
-   * @param allowed lines {@code allow shop write topic orders*}; the address of a host may follow
-   * @param denied the same with {@code deny}
+   * @param allowed lines such as {@code allow shop write topic orders*}, optionally followed by a
+   *     host address
+   * @param denied lines of the same form that start with {@code deny}
    */
   void compare(List<Item> users, List<Item> allowed, List<Item> denied)
       throws ExecutionException, InterruptedException {
     Set<String> declared = new HashSet<>();
-    users.forEach(user -> declared.add(principal + user.name()));
-    Set<AclBinding> want = new LinkedHashSet<>();
+    users.forEach(user -> declared.add(principalPrefix + user.name()));
+    Set<AclBinding> desired = new LinkedHashSet<>();
     for (Item rule : allowed) {
-      add(rule, AclPermissionType.ALLOW, want);
+      add(rule, AclPermissionType.ALLOW, desired);
     }
     for (Item rule : denied) {
-      add(rule, AclPermissionType.DENY, want);
+      add(rule, AclPermissionType.DENY, desired);
     }
-    Collection<AclBinding> have =
+    Collection<AclBinding> actual =
         admin.describeAcls(AclBindingFilter.ANY).values().get();
-    for (AclBinding permission : want) {
-      if (!have.contains(permission)) {
+    for (AclBinding permission : desired) {
+      if (!actual.contains(permission)) {
         changes.add(
             isDenied(permission) ? Changes.Stage.RESTRICT : Changes.Stage.SET,
-            text(permission),
+            describe(permission),
             () -> admin.createAcls(List.of(permission)).all());
       }
     }
-    for (AclBinding permission : have) {
-      if (declared.contains(permission.entry().principal()) && !want.contains(permission)) {
+    for (AclBinding permission : actual) {
+      if (declared.contains(permission.entry().principal()) && !desired.contains(permission)) {
         changes.add(
             isDenied(permission) ? Changes.Stage.RELAX : Changes.Stage.SET,
-            "no longer " + text(permission),
+            "no longer " + describe(permission),
             () -> admin
                 .deleteAcls(List.of(permission.toFilter()))
                 .values()
@@ -88,21 +89,22 @@ final class PermissionChanges {
     return rule.entry().permissionType() == AclPermissionType.DENY;
   }
 
-  private void add(Item rule, AclPermissionType permission, Set<AclBinding> want) {
+  private void add(Item rule, AclPermissionType permission, Set<AclBinding> desired) {
     AclOperation operation;
     try {
-      operation = AclOperation.valueOf(constant(rule.word(2)));
+      operation = AclOperation.valueOf(enumName(rule.token(2)));
     } catch (IllegalArgumentException e) {
-      changes.refuse("This release of Kafka does not support the operation " + rule.word(2)
+      changes.refuse("This release of Kafka does not support the operation " + rule.token(2)
           + " of user " + rule.name() + ". Remove it, or upgrade first.");
       return;
     }
-    want.add(binding(rule, operation, permission));
+    desired.add(binding(rule, operation, permission));
   }
 
-  private AclBinding binding(Item permission, AclOperation operation, AclPermissionType isAllowed) {
-    ResourceType type = ResourceType.valueOf(constant(permission.word(3)));
-    String name = permission.word(4);
+  private AclBinding binding(
+      Item permission, AclOperation operation, AclPermissionType permissionType) {
+    ResourceType type = ResourceType.valueOf(enumName(permission.token(3)));
+    String name = permission.token(4);
     boolean isPrefix = name.length() > 1 && name.endsWith("*");
     String pattern = isPrefix ? name.substring(0, name.length() - 1) : name;
     return new AclBinding(
@@ -111,27 +113,30 @@ final class PermissionChanges {
             type == ResourceType.CLUSTER ? CLUSTER : pattern,
             isPrefix ? PatternType.PREFIXED : PatternType.LITERAL),
         new AccessControlEntry(
-            principal + permission.name(), permission.word(5, "*"), operation, isAllowed));
+            principalPrefix + permission.name(),
+            permission.token(5, "*"),
+            operation,
+            permissionType));
   }
 
-  private static String constant(String word) {
-    return word.toUpperCase(Locale.ROOT).replace('-', '_');
+  private static String enumName(String token) {
+    return token.toUpperCase(Locale.ROOT).replace('-', '_');
   }
 
-  private static String text(AclBinding permission) {
+  private static String describe(AclBinding permission) {
     AccessControlEntry entry = permission.entry();
     ResourcePattern resource = permission.pattern();
     return String.join(
             " ",
-            word(entry.permissionType()),
+            stateToken(entry.permissionType()),
             entry.principal(),
-            word(entry.operation()),
-            word(resource.resourceType()),
+            stateToken(entry.operation()),
+            stateToken(resource.resourceType()),
             resource.name() + (resource.patternType() == PatternType.PREFIXED ? "*" : ""))
         + (entry.host().equals("*") ? "" : " from " + entry.host());
   }
 
-  private static String word(Enum<?> value) {
+  private static String stateToken(Enum<?> value) {
     return value.name().toLowerCase(Locale.ROOT).replace('_', '-');
   }
 }

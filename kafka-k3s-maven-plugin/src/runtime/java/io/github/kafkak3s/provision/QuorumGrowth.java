@@ -1,13 +1,13 @@
 package io.github.kafkak3s.provision;
 
 import io.github.kafkak3s.provision.DesiredState.Item;
-import java.io.PrintStream;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.concurrent.ExecutionException;
+import java.util.stream.Collectors;
 import org.apache.kafka.clients.admin.Admin;
 import org.apache.kafka.clients.admin.FeatureUpdate;
 import org.apache.kafka.clients.admin.FeatureUpdate.UpgradeType;
@@ -18,32 +18,43 @@ import org.apache.kafka.clients.admin.RaftVoterEndpoint;
 import org.apache.kafka.clients.admin.UpdateFeaturesOptions;
 
 /**
- * Lets controllers join a running cluster (KIP-853). Each step looks at what the cluster has first,
+ * Adds controllers to the quorum of a running cluster (KIP-853). Each step reads the cluster first,
  * so it can be interrupted and repeated.
  */
 final class QuorumGrowth {
   private static final String FEATURE = "kraft.version";
   private static final short DYNAMIC = 1;
+  private static final long POLL_MILLIS = 3_000;
 
   private final List<Item> controllers;
-  private final PrintStream out;
+  private final Log log;
 
   /**
-   * Makes the steps.
+   * Creates the steps for the declared controllers.
    *
-   * @param controllers lines {@code controller 1}; the address follows where the release does not
-   *     let a controller join by itself
+   * @param controllers lines such as {@code controller 1}, followed by the endpoints if the Kafka
+   *     release cannot add controllers automatically
    */
-  QuorumGrowth(List<Item> controllers, PrintStream out) {
+  QuorumGrowth(List<Item> controllers, Log log) {
     this.controllers = controllers;
-    this.out = out;
+    this.log = log;
   }
 
-  /** Does what can be done now, and returns what it waits for; empty if every controller votes. */
-  String next(Admin admin) throws ExecutionException, InterruptedException {
-    if (controllers.isEmpty()) {
-      return "";
+  /** Returns when every declared controller is a voter. */
+  void awaitVoters(Admin admin) throws ExecutionException, InterruptedException {
+    while (!controllers.isEmpty()) {
+      Set<Integer> missing = addVoters(admin);
+      if (missing.isEmpty()) {
+        return;
+      }
+      log.once("waiting for controllers to join the quorum: "
+          + missing.stream().map(String::valueOf).collect(Collectors.joining(", ")));
+      Thread.sleep(POLL_MILLIS);
     }
+  }
+
+  /** Promotes the controllers that are observers, and returns those that were not voters yet. */
+  private Set<Integer> addVoters(Admin admin) throws ExecutionException, InterruptedException {
     FinalizedVersionRange level =
         admin.describeFeatures().featureMetadata().get().finalizedFeatures().get(FEATURE);
     if (level == null || level.maxVersionLevel() < DYNAMIC) {
@@ -52,34 +63,32 @@ final class QuorumGrowth {
           .updateFeatures(Map.of(FEATURE, update), new UpdateFeaturesOptions())
           .all()
           .get();
-      out.println("features: " + FEATURE + "=" + DYNAMIC + " (was 0)");
+      log.line("features: " + FEATURE + "=" + DYNAMIC + " (was 0)");
     }
     QuorumInfo quorum = admin.describeMetadataQuorum().quorumInfo().get();
     Set<Integer> voters = new HashSet<>();
     quorum.voters().forEach(voter -> voters.add(voter.replicaId()));
-    Set<String> missing = new TreeSet<>();
+    Set<Integer> missing = new TreeSet<>();
     for (Item controller : controllers) {
       int id = Integer.parseInt(controller.name());
       if (!voters.contains(id)) {
-        missing.add(controller.name());
-        String addresses = controller.word(2, "");
+        missing.add(id);
+        String addresses = controller.token(2, "");
         for (ReplicaState observer : quorum.observers()) {
           if (observer.replicaId() == id && !addresses.isEmpty()) {
             admin
                 .addRaftVoter(id, observer.replicaDirectoryId(), endpoints(addresses))
                 .all()
                 .get();
-            out.println("controller " + id + " votes in the quorum");
+            log.line("controller " + id + " votes in the quorum");
           }
         }
       }
     }
-    return missing.isEmpty()
-        ? ""
-        : "waiting for controllers to join the quorum: " + String.join(", ", missing);
+    return missing;
   }
 
-  /** Reads {@code CONTROLLER://kafka-1.kafka:9093,…}. */
+  /** Parses {@code CONTROLLER://kafka-1.kafka:9093,…}. */
   private static Set<RaftVoterEndpoint> endpoints(String addresses) {
     Set<RaftVoterEndpoint> endpoints = new HashSet<>();
     for (String address : addresses.split(",")) {

@@ -1,17 +1,17 @@
 package io.github.kafkak3s.provision;
 
+import static org.apache.kafka.common.config.TopicConfig.MIN_IN_SYNC_REPLICAS_CONFIG;
+
 import io.github.kafkak3s.provision.Changes.Stage;
 import io.github.kafkak3s.provision.DesiredState.Item;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.concurrent.ExecutionException;
+import java.util.stream.Collectors;
 import org.apache.kafka.clients.admin.Admin;
-import org.apache.kafka.clients.admin.Config;
-import org.apache.kafka.clients.admin.ConfigEntry.ConfigSource;
 import org.apache.kafka.clients.admin.NewPartitions;
 import org.apache.kafka.clients.admin.NewTopic;
 import org.apache.kafka.clients.admin.PartitionReassignment;
@@ -21,44 +21,46 @@ import org.apache.kafka.common.TopicPartitionInfo;
 import org.apache.kafka.common.config.ConfigResource;
 
 /**
- * Compares the declared topics with those of the cluster. Partitions and replicas that are not
- * declared are the cluster's defaults when the topic is created, and are not compared later.
+ * Compares the declared topics with the cluster. If a topic declares no partition count or
+ * replication factor, it is created with the cluster's default, and the value is not compared
+ * later.
  */
 final class TopicChanges {
   private static final String PARTITIONS = "partitions";
   private static final String REPLICAS = "replicas";
-  private static final String MIN_ISR = "min.insync.replicas";
 
   private final Admin admin;
   private final Changes changes;
-  private final Map<String, Integer> lacking;
-  private final String minIsr;
+  private final PlacementGoals goals;
+  private final Map<String, Integer> growing;
+  private final String defaultMinIsr;
 
   /**
-   * Makes a comparison.
+   * Creates a comparison.
    *
-   * @param lacking the topics that will get more replicas, and how many they have
-   * @param minIsr the cluster's default of {@code min.insync.replicas}
+   * @param growing the topics that will get more replicas, each with its current number
+   * @param defaultMinIsr the cluster-wide {@code min.insync.replicas}
    */
-  TopicChanges(Admin admin, Changes changes, Map<String, Integer> lacking, String minIsr) {
+  TopicChanges(
+      Admin admin,
+      Changes changes,
+      PlacementGoals goals,
+      Map<String, Integer> growing,
+      String defaultMinIsr) {
     this.admin = admin;
     this.changes = changes;
-    this.lacking = lacking;
-    this.minIsr = minIsr;
+    this.goals = goals;
+    this.growing = growing;
+    this.defaultMinIsr = defaultMinIsr;
   }
 
   void compare(List<Item> declared) throws ExecutionException, InterruptedException {
-    Set<String> names = new TreeSet<>();
-    declared.forEach(topic -> names.add(topic.name()));
-    names.retainAll(admin.listTopics().names().get());
+    Set<String> existing = existing(declared);
     Map<String, TopicDescription> topics =
-        admin.describeTopics(names).allTopicNames().get();
-    List<ConfigResource> resources = new ArrayList<>();
-    names.forEach(name -> resources.add(resource(name)));
-    Map<ConfigResource, Config> configs = admin.describeConfigs(resources).all().get();
+        admin.describeTopics(existing).allTopicNames().get();
     for (Item topic : declared) {
       String name = topic.name();
-      if (!topics.containsKey(name)) {
+      if (!existing.contains(name)) {
         if (!topic.isAbsent()) {
           create(topic);
         }
@@ -68,11 +70,35 @@ final class TopicChanges {
             "delete topic " + name,
             () -> admin.deleteTopics(List.of(name)).all());
       } else {
-        Map<String, String> have =
-            OptionChanges.set(configs.get(resource(name)), ConfigSource.DYNAMIC_TOPIC_CONFIG);
-        compare(topics.get(name), topic.options(), have);
+        comparePartitions(topics.get(name), topic.options());
+        checkReplicationFactor(topics.get(name), topic.options());
       }
     }
+    compareConfigs(declared, existing);
+  }
+
+  /** Compares only the configs of the declared topics that exist. */
+  void compareConfigs(List<Item> declared) throws ExecutionException, InterruptedException {
+    compareConfigs(declared, existing(declared));
+  }
+
+  private void compareConfigs(List<Item> declared, Set<String> existing)
+      throws ExecutionException, InterruptedException {
+    Map<ConfigResource, Map<String, String>> overrides = new DynamicConfigs(admin)
+        .overrides(existing.stream().map(DynamicConfigs::topic).collect(Collectors.toList()));
+    for (Item topic : declared) {
+      if (existing.contains(topic.name()) && !topic.isAbsent()) {
+        compareConfig(topic, overrides.get(DynamicConfigs.topic(topic.name())));
+      }
+    }
+  }
+
+  private Set<String> existing(List<Item> declared)
+      throws ExecutionException, InterruptedException {
+    Set<String> names = new TreeSet<>();
+    declared.forEach(topic -> names.add(topic.name()));
+    names.retainAll(admin.listTopics().names().get());
+    return names;
   }
 
   private void create(Item topic) {
@@ -85,60 +111,67 @@ final class TopicChanges {
         Stage.SET, "create " + topic, () -> admin.createTopics(List.of(created)).all());
   }
 
-  private void compare(TopicDescription topic, Map<String, String> want, Map<String, String> have)
-      throws ExecutionException, InterruptedException {
+  private void comparePartitions(TopicDescription topic, Map<String, String> options) {
     String name = topic.name();
-    int now = topic.partitions().size();
-    int partitions = Integer.parseInt(want.getOrDefault(PARTITIONS, Integer.toString(now)));
-    if (partitions < now) {
-      changes.refuse("Topic " + name + " has " + now + " partitions, but " + partitions
-          + (partitions == 1 ? " is" : " are") + " declared. Kafka cannot remove partitions. Set"
-          + " partitions: " + now + ", or create a topic with another name and copy the records.");
-    } else if (partitions > now) {
+    int actual = topic.partitions().size();
+    int desired = Integer.parseInt(options.getOrDefault(PARTITIONS, Integer.toString(actual)));
+    if (desired < actual) {
+      changes.refuse("Topic " + name + " has " + actual + " partitions, but " + desired
+          + (desired == 1 ? " is" : " are") + " declared. Kafka cannot remove partitions. Set"
+          + " partitions: " + actual
+          + ", or create a topic with another name and copy the records.");
+    } else if (desired > actual) {
       changes.add(
           Stage.SET,
-          "topic " + name + ": " + partitions + " partitions (was " + now + ")",
+          "topic " + name + ": " + desired + " partitions (was " + actual + ")",
           () -> admin
-              .createPartitions(Map.of(name, NewPartitions.increaseTo(partitions)))
+              .createPartitions(Map.of(name, NewPartitions.increaseTo(desired)))
               .all());
     }
-    if (want.containsKey(REPLICAS)) {
-      compareReplicas(topic, Integer.parseInt(want.get(REPLICAS)));
-    }
-    want.remove(PARTITIONS);
-    want.remove(REPLICAS);
-    int replicas = lacking.getOrDefault(name, Integer.MAX_VALUE);
-    if (Integer.parseInt(want.getOrDefault(MIN_ISR, minIsr)) > replicas) {
-      // A replica counts as soon as it is being copied: writes would wait for the whole copy.
-      want.put(MIN_ISR, Integer.toString(replicas));
-    }
-    // Set for the time of a reassignment, by the tool that runs it.
-    have.keySet().removeIf(key -> key.endsWith(".throttled.replicas") && !want.containsKey(key));
-    new OptionChanges(admin, changes).compare(resource(name), "topic " + name, want, have);
   }
 
-  private void compareReplicas(TopicDescription topic, int replicas)
+  private void compareConfig(Item topic, Map<String, String> actual) {
+    String name = topic.name();
+    Map<String, String> desired = topic.options();
+    desired.remove(PARTITIONS);
+    desired.remove(REPLICAS);
+    int replicas = growing.getOrDefault(name, Integer.MAX_VALUE);
+    if (Integer.parseInt(desired.getOrDefault(MIN_IN_SYNC_REPLICAS_CONFIG, defaultMinIsr))
+        > replicas) {
+      desired.put(MIN_IN_SYNC_REPLICAS_CONFIG, Integer.toString(replicas));
+    }
+    // Throttles belong to the mover or the tool that runs a reassignment.
+    actual
+        .keySet()
+        .removeIf(key -> key.endsWith(".throttled.replicas") && !desired.containsKey(key));
+    new ConfigChanges(admin, changes)
+        .compare(DynamicConfigs.topic(name), "topic " + name, desired, actual);
+  }
+
+  /** Replicas are removed only if a commit has lowered the factor, never because of a mismatch. */
+  private void checkReplicationFactor(TopicDescription topic, Map<String, String> options)
       throws ExecutionException, InterruptedException {
+    if (!options.containsKey(REPLICAS) || goals.mayShrink(topic.name())) {
+      return;
+    }
+    int desired = Integer.parseInt(options.get(REPLICAS));
     for (TopicPartitionInfo partition : topic.partitions()) {
-      int now = partition.replicas().size();
-      if (now > replicas && now - leaving(topic.name(), partition.partition()) > replicas) {
-        changes.refuse("Topic " + topic.name() + " has the replication factor " + now + ", but "
-            + replicas + " is declared. Remove replicas first, with"
-            + " kafka-reassign-partitions, or set replicationFactor: " + now + ".");
+      int actual = partition.replicas().size();
+      if (actual > desired && actual - removing(topic.name(), partition.partition()) > desired) {
+        changes.refuse("Topic " + topic.name() + " has the replication factor " + actual + ", but "
+            + desired + " is declared. Set replicationFactor: " + actual + ". To remove replicas,"
+            + " lower it again in a later commit.");
         return;
       }
     }
   }
 
-  /** Returns how many replicas of a partition a reassignment that runs is about to remove. */
-  private int leaving(String topic, int partition) throws ExecutionException, InterruptedException {
-    TopicPartition key = new TopicPartition(topic, partition);
+  /** Returns how many replicas of a partition a running reassignment will remove. */
+  private int removing(String topic, int partition)
+      throws ExecutionException, InterruptedException {
+    TopicPartition id = new TopicPartition(topic, partition);
     PartitionReassignment running =
-        admin.listPartitionReassignments(Set.of(key)).reassignments().get().get(key);
+        admin.listPartitionReassignments(Set.of(id)).reassignments().get().get(id);
     return running == null ? 0 : running.removingReplicas().size();
-  }
-
-  private static ConfigResource resource(String topic) {
-    return new ConfigResource(ConfigResource.Type.TOPIC, topic);
   }
 }

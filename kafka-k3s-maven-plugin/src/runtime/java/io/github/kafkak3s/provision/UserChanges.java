@@ -28,8 +28,8 @@ import org.apache.kafka.common.quota.ClientQuotaFilter;
 import org.apache.kafka.common.quota.ClientQuotaFilterComponent;
 
 /**
- * Compares passwords and quotas of the declared users with those of the cluster. A password cannot
- * be read back: it is tried, and set only if the broker rejects it.
+ * Compares the passwords and quotas of the declared users with the cluster. Kafka does not return
+ * passwords, so this authenticates with each password and sets it only if the broker rejects it.
  */
 final class UserChanges {
   private static final ScramCredentialInfo SCRAM =
@@ -41,9 +41,9 @@ final class UserChanges {
   private final boolean byCertificate;
 
   /**
-   * Makes a comparison.
+   * Creates a comparison.
    *
-   * @param client the properties of the program's own client
+   * @param client the provisioner's own client properties
    * @param byCertificate whether users authenticate with certificates, whose subject is their name
    */
   UserChanges(Admin admin, Changes changes, Properties client, boolean byCertificate) {
@@ -56,8 +56,8 @@ final class UserChanges {
   /**
    * Compares passwords.
    *
-   * @param passwords a directory with a file for each user
-   * @param servers the bootstrap servers of users
+   * @param passwords a directory with one password file per user
+   * @param servers the bootstrap servers for users
    */
   void comparePasswords(List<Item> users, Path passwords, String servers)
       throws ExecutionException, InterruptedException, IOException {
@@ -69,19 +69,19 @@ final class UserChanges {
       String name = user.name();
       if (user.isAbsent()) {
         if (known.containsKey(name)) {
-          forget(known.get(name));
+          deletePasswords(known.get(name));
         }
         continue;
       }
-      String password = read(passwords.resolve(name));
+      String password = readPassword(passwords.resolve(name));
       if (!password.matches("[ -~]+")) {
-        changes.refuse("The password of user " + name + " is empty, or contains other characters"
-            + " than those of ASCII that can be seen. Put another one into its Secret.");
+        changes.refuse("The password of user " + name + " is empty or contains characters other"
+            + " than printable ASCII. Change the password in its Secret.");
       } else if (!known.containsKey(name)) {
         different.put(name, password);
       } else if (isReachable) {
         try {
-          if (!works(name, password, servers)) {
+          if (!authenticates(name, password, servers)) {
             different.put(name, password);
           }
         } catch (ExecutionException e) {
@@ -89,29 +89,29 @@ final class UserChanges {
             throw e;
           }
           isReachable = false;
-          changes.fail("users cannot connect to " + servers, e.getCause());
+          changes.fail(Changes.Stage.PASSWORDS, "users cannot connect to " + servers, e.getCause());
         }
       }
     }
     if (!different.isEmpty()) {
-      set(different, servers.split(","));
+      setPasswords(different, servers.split(","));
     }
   }
 
-  /** Adds one change for all: they reach each broker together, so it is enough to try one. */
-  private void set(Map<String, String> different, String[] servers) {
+  /** Sets all passwords in one request; they reach a broker together, so checking one is enough. */
+  private void setPasswords(Map<String, String> different, String[] servers) {
     List<UserScramCredentialAlteration> alterations = new ArrayList<>();
     different.forEach((name, password) ->
         alterations.add(new UserScramCredentialUpsertion(name, SCRAM, password)));
     String last = new ArrayList<>(different.keySet()).get(different.size() - 1);
     changes.add(
-        Changes.Stage.ADMIT,
+        Changes.Stage.PASSWORDS,
         (different.size() == 1 ? "set the password of user " : "set the passwords of users ")
             + String.join(", ", different.keySet()),
         () -> admin.alterUserScramCredentials(alterations).all(),
         () -> {
           for (String server : servers) {
-            if (!works(last, different.get(last), server)) {
+            if (!authenticates(last, different.get(last), server)) {
               return false;
             }
           }
@@ -119,8 +119,8 @@ final class UserChanges {
         });
   }
 
-  /** Adds the deletion of a user's passwords: Kafka takes one mechanism in a request. */
-  private void forget(UserScramCredentialsDescription user) {
+  /** Sends one request per SCRAM mechanism, because Kafka rejects two for the same user. */
+  private void deletePasswords(UserScramCredentialsDescription user) {
     changes.add(
         Changes.Stage.SET,
         "delete the password of user " + user.name(),
@@ -130,14 +130,14 @@ final class UserChanges {
             .toArray(KafkaFuture[]::new)));
   }
 
-  private static String read(Path file) throws IOException {
-    // Bytes that are not ASCII are refused later.
+  private static String readPassword(Path file) throws IOException {
+    // ISO 8859-1 decodes any byte; the caller rejects non-ASCII passwords.
     String text = new String(Files.readAllBytes(file), StandardCharsets.ISO_8859_1);
-    // An editor, or echo, ends a file with a line feed.
+    // Editors and echo append a newline.
     return text.replaceFirst("\\r?\\n$", "");
   }
 
-  private boolean works(String name, String password, String servers)
+  private boolean authenticates(String name, String password, String servers)
       throws ExecutionException, InterruptedException {
     Properties options = new Properties();
     options.putAll(client);
@@ -164,12 +164,12 @@ final class UserChanges {
     return '"' + text.replace("\\", "\\\\").replace("\"", "\\\"") + '"';
   }
 
-  /** Compares quotas; those of users that are not declared stay. */
+  /** Compares quotas. The quotas of undeclared users are kept. */
   void compareQuotas(List<Item> users) throws ExecutionException, InterruptedException {
-    ClientQuotaFilter ofUsers = ClientQuotaFilter.containsOnly(
+    ClientQuotaFilter userFilter = ClientQuotaFilter.containsOnly(
         List.of(ClientQuotaFilterComponent.ofEntityType(ClientQuotaEntity.USER)));
     Map<ClientQuotaEntity, Map<String, Double>> all =
-        admin.describeClientQuotas(ofUsers).entities().get();
+        admin.describeClientQuotas(userFilter).entities().get();
     for (Item user : users) {
       ClientQuotaEntity entity = new ClientQuotaEntity(
           Map.of(ClientQuotaEntity.USER, (byCertificate ? "CN=" : "") + user.name()));
@@ -177,27 +177,27 @@ final class UserChanges {
     }
   }
 
-  private void compareQuotas(Item user, ClientQuotaEntity entity, Map<String, Double> have) {
-    Map<String, String> want = user.options();
+  private void compareQuotas(Item user, ClientQuotaEntity entity, Map<String, Double> actual) {
+    Map<String, String> desired = user.options();
     List<ClientQuotaAlteration.Op> operations = new ArrayList<>();
-    List<String> words = new ArrayList<>();
-    want.forEach((quota, text) -> {
+    List<String> differences = new ArrayList<>();
+    desired.forEach((quota, text) -> {
       Double value = Double.valueOf(text);
-      if (!value.equals(have.get(quota))) {
+      if (!value.equals(actual.get(quota))) {
         operations.add(new ClientQuotaAlteration.Op(quota, value));
-        words.add(quota + "=" + text + was(have.get(quota)));
+        differences.add(quota + "=" + text + was(actual.get(quota)));
       }
     });
-    new TreeMap<>(have).forEach((quota, value) -> {
-      if (!want.containsKey(quota)) {
+    new TreeMap<>(actual).forEach((quota, value) -> {
+      if (!desired.containsKey(quota)) {
         operations.add(new ClientQuotaAlteration.Op(quota, null));
-        words.add(quota + " removed" + was(value));
+        differences.add(quota + " removed" + was(value));
       }
     });
     if (!operations.isEmpty()) {
       changes.add(
           Changes.Stage.SET,
-          "user " + user.name() + ": " + String.join(", ", words),
+          "user " + user.name() + ": " + String.join(", ", differences),
           () -> admin
               .alterClientQuotas(List.of(new ClientQuotaAlteration(entity, operations)))
               .all());

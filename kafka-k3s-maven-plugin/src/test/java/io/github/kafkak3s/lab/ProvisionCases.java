@@ -22,26 +22,22 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.DynamicTest;
-import org.junit.jupiter.api.function.Executable;
 
-/**
- * The program of the Job, as bundles carry it, on a real broker that all cases share; each has
- * topics of its own.
- */
+/** The provisioner jar applies topics to a real broker. The cases share it, but no topics. */
 final class ProvisionCases {
   private static final String DONE = "The cluster matches the declared state.\n";
   private static final Path PROGRAM =
       Path.of("target/classes/io/github/kafkak3s/provision/provision.jar");
   private static final String MAIN = "io.github.kafkak3s.provision.Provision";
 
-  /** Its exit code where somebody has to act. */
+  /** The exit code for a desired state that has to be corrected. */
   private static final int IMPOSSIBLE = 2;
 
   private final BareNodes nodes;
   private final Method program;
   private LabClient client;
 
-  /** What a run has come to. */
+  /** The result of a run. */
   private record Ended(int exit, String output) {}
 
   private ProvisionCases(BareNodes nodes, Method program) {
@@ -49,7 +45,7 @@ final class ProvisionCases {
     this.program = program;
   }
 
-  /** Returns the cases on a release; the broker runs until the stream is closed. */
+  /** Returns the cases for a Kafka release; the broker runs until the stream is closed. */
   static Stream<DynamicTest> on(String release) throws Exception {
     BareNodes nodes = BareNodes.of(release);
     URLClassLoader classes = new URLClassLoader(
@@ -60,19 +56,20 @@ final class ProvisionCases {
     ProvisionCases cases = new ProvisionCases(
         nodes, classes.loadClass(MAIN).getMethod("run", String[].class, PrintStream.class));
     return Stream.of(
-            cases.named("waits for a cluster that is not up yet", cases::waits),
-            cases.named("creates, and writes nothing when nothing differs", cases::creates),
-            cases.named("changes options, and removes those taken out", cases::changesOptions),
-            cases.named("adds partitions, and refuses to take some away", cases::changesPartitions),
-            cases.named(
-                "refuses a lower factor, and makes the other changes", cases::refusesFactor),
-            cases.named("deletes what is declared absent alone", cases::deletes),
-            cases.named("takes awkward names", cases::takesAwkwardNames),
-            cases.named("goes on after a failure in the middle", cases::goesOn),
-            cases.named("runs twice at once", cases::runsTwiceAtOnce),
-            cases.named("raises features by name", cases::raisesFeatures),
-            cases.named("waits until every node knows a feature", cases::waitsForNodes),
-            cases.named("copies replicas beside a failure", cases::growsBesideAChangeThatFails))
+            dynamicTest("waits for a cluster that is not up yet", cases::waits),
+            dynamicTest("creates topics, and changes nothing in a second run", cases::creates),
+            dynamicTest("changes configs and removes undeclared overrides", cases::changesConfigs),
+            dynamicTest("adds partitions but refuses to remove them", cases::changesPartitions),
+            dynamicTest(
+                "refuses a lower replication factor but applies other changes",
+                cases::refusesFactor),
+            dynamicTest("deletes only topics that are declared absent", cases::deletes),
+            dynamicTest("accepts unusual topic names", cases::acceptsUnusualNames),
+            dynamicTest("applies other topics when one fails", cases::continuesAfterFailure),
+            dynamicTest("tolerates a concurrent run", cases::toleratesConcurrentRun),
+            dynamicTest("raises features by name", cases::raisesFeatures),
+            dynamicTest("waits until every node supports a feature level", cases::waitsForNodes),
+            dynamicTest("applies topics without waiting for replicas", cases::appliesWithoutMoving))
         .onClose(() -> {
           try {
             classes.close();
@@ -83,11 +80,7 @@ final class ProvisionCases {
         });
   }
 
-  private DynamicTest named(String name, Executable test) {
-    return dynamicTest(name, test);
-  }
-
-  /** As a process of its own, as in the Job. */
+  /** Runs the provisioner as a separate process, as in a pod. */
   private void waits() throws Exception {
     String address = nodes.address(0);
     BareNode node = nodes.node(
@@ -145,7 +138,7 @@ final class ProvisionCases {
     assertEquals(DONE, run(0, state));
   }
 
-  private void changesOptions() throws Exception {
+  private void changesConfigs() throws Exception {
     run(0, "topic changed retention.ms=1000000 segment.ms=600000");
     assertEquals(
         "topic changed: cleanup.policy=compact,delete, retention.ms=2000000 (was 1000000),"
@@ -154,7 +147,7 @@ final class ProvisionCases {
         run(0, "topic changed cleanup.policy=compact,delete retention.ms=2000000"));
     assertEquals(
         "DEFAULT_CONFIG", client.topicOptions("changed").get("segment.ms").source());
-    // Every type of value comes back as it was written.
+    // Kafka returns each type of value as it was written, so a second run changes nothing.
     String all = "topic changed compression.type=zstd min.cleanable.dirty.ratio=0.25"
         + " preallocate=false retention.bytes=-1";
     run(0, all);
@@ -178,8 +171,8 @@ final class ProvisionCases {
     assertEquals(
         "topic single: retention.ms=5\n"
             + "Everything is applied, except:\n"
-            + "Topic single has the replication factor 1, but 0 is declared. Remove replicas first, with"
-            + " kafka-reassign-partitions, or set replicationFactor: 1.\n",
+            + "Topic single has the replication factor 1, but 0 is declared. Set replicationFactor: 1."
+            + " To remove replicas, lower it again in a later commit.\n",
         run(IMPOSSIBLE, "topic single replicas=0 retention.ms=5"));
   }
 
@@ -194,7 +187,7 @@ final class ProvisionCases {
     assertEquals(DONE, run(0, "topic gone.soon absent", "topic gone_soon"));
   }
 
-  private void takesAwkwardNames() throws Exception {
+  private void acceptsUnusualNames() throws Exception {
     String[] state = {
       "topic " + "x".repeat(249), "topic -", "topic ...", "topic _hidden", "topic --all", "topic 1"
     };
@@ -203,8 +196,8 @@ final class ProvisionCases {
     assertEquals(new LabClient.Topic(1, 1), client.describeTopic("--all"));
   }
 
-  /** A value that the broker refuses; the build refuses it before. */
-  private void goesOn() throws Exception {
+  /** The broker rejects this value. In a real project, generate would have rejected it. */
+  private void continuesAfterFailure() throws Exception {
     String output = run(IMPOSSIBLE, "topic before", "topic broken retention.ms=x", "topic after");
     assertTrue(output.contains("create topic before\n"), output);
     assertTrue(output.contains("create topic after\n"), output);
@@ -214,7 +207,7 @@ final class ProvisionCases {
         run(0, "topic before", "topic broken retention.ms=5", "topic after"));
   }
 
-  private void runsTwiceAtOnce() throws Exception {
+  private void toleratesConcurrentRun() throws Exception {
     String[] state = Stream.iterate(0, i -> i < 30, i -> i + 1)
         .map(i -> "topic twice." + i + " partitions=2 retention.ms=100000")
         .toArray(String[]::new);
@@ -240,17 +233,20 @@ final class ProvisionCases {
     assertEquals(new LabClient.Topic(1, 1), client.describeTopic("meanwhile"));
   }
 
-  private void growsBesideAChangeThatFails() throws Exception {
+  /** The init container must end although the second replica has no broker to go to yet. */
+  private void appliesWithoutMoving() throws Exception {
     run(0, "topic few replicas=1");
-    String output =
-        runUntil("\nwaiting for brokers: ", "topic few replicas=2", "topic wrong retention.ms=x");
-    assertTrue(output.contains("failed: create topic wrong retention.ms=x: "), output);
+    String[] state = {"topic few replicas=2", "topic another"};
+    Ended ended = start(new ByteArrayOutputStream(), List.of("--apply"), state);
+    assertEquals(
+        new Ended(0, "create topic another\nTopics and users match the declared state.\n"), ended);
+    runUntil("waiting for brokers: ", state);
   }
 
   /** Runs the program until it prints a text, then interrupts it. */
   private String runUntil(String text, String... state) throws Exception {
     ByteArrayOutputStream output = new ByteArrayOutputStream();
-    Thread run = new Thread(() -> start(output, state));
+    Thread run = new Thread(() -> start(output, List.of(), state));
     run.setUncaughtExceptionHandler((thread, interruption) -> {});
     run.start();
     long end = System.nanoTime() + TimeUnit.SECONDS.toNanos(60);
@@ -270,16 +266,19 @@ final class ProvisionCases {
   }
 
   private Ended start(String... state) {
-    return start(new ByteArrayOutputStream(), state);
+    return start(new ByteArrayOutputStream(), List.of(), state);
   }
 
-  private Ended start(ByteArrayOutputStream output, String... state) {
+  private Ended start(ByteArrayOutputStream output, List<String> options, String... state) {
     Thread thread = Thread.currentThread();
     ClassLoader before = thread.getContextClassLoader();
-    // Kafka looks there for the classes that its options name.
+    // Kafka loads the classes named in its config from the context class loader.
     thread.setContextClassLoader(program.getDeclaringClass().getClassLoader());
     try (PrintStream out = new PrintStream(output, true, StandardCharsets.UTF_8)) {
-      Object exit = program.invoke(null, arguments(nodes.address(0), state), out);
+      String[] arguments = Stream.concat(
+              options.stream(), Stream.of(arguments(nodes.address(0), state)))
+          .toArray(String[]::new);
+      Object exit = program.invoke(null, arguments, out);
       return new Ended((int) exit, output.toString(StandardCharsets.UTF_8));
     } catch (ReflectiveOperationException | IOException e) {
       throw new IllegalStateException(output.toString(StandardCharsets.UTF_8), e);

@@ -8,15 +8,15 @@ import org.junit.jupiter.api.DynamicContainer;
 import org.junit.jupiter.api.DynamicTest;
 import org.junit.jupiter.api.TestFactory;
 
-/** The same program provisions clusters of every release of the lab. */
+/** Runs the provisioner against every supported Kafka release. */
 class ProvisionConsequences {
-  /** Returns the cases on a release. */
+  /** Returns the cases for a release. */
   private interface Cases {
     Stream<DynamicTest> on(String release) throws Exception;
   }
 
   @TestFactory
-  Stream<DynamicContainer> everyRelease() {
+  Stream<DynamicContainer> topics() {
     return onEach(ProvisionCases::on);
   }
 
@@ -25,10 +25,15 @@ class ProvisionConsequences {
     return onEach(ProvisionUserCases::on);
   }
 
+  @TestFactory
+  Stream<DynamicContainer> moves() {
+    return onEach(ProvisionMoveCases::on);
+  }
+
   private static Stream<DynamicContainer> onEach(Cases cases) {
-    String asked = System.getProperty("kafka-k3s.lab", "");
+    String selected = System.getProperty("kafka-k3s.lab", "");
     return LabBundles.RELEASES.stream()
-        .filter(release -> asked.isEmpty() || List.of(asked.split(",")).contains(release))
+        .filter(release -> selected.isEmpty() || List.of(selected.split(",")).contains(release))
         .map(release -> {
           try {
             return dynamicContainer("Kafka " + release, cases.on(release));

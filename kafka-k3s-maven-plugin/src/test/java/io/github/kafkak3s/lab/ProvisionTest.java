@@ -7,12 +7,12 @@ import org.junit.jupiter.api.TestFactory;
 import org.junit.jupiter.api.condition.EnabledOnOs;
 import org.junit.jupiter.api.condition.OS;
 
-/** A cluster gets what is declared; {@link ProvisionConsequences} asks every release. */
+/** Runs the provisioner against one Kafka release; {@link ProvisionConsequences} covers all. */
 @EnabledOnOs(value = OS.LINUX, disabledReason = "one loopback address per node")
 @Tag("slow")
 class ProvisionTest {
   @TestFactory
-  Stream<DynamicTest> program() throws Exception {
+  Stream<DynamicTest> topics() throws Exception {
     return ProvisionCases.on(LabBundles.RELEASE);
   }
 }

@@ -42,11 +42,10 @@ import org.apache.kafka.clients.admin.ScramCredentialInfo;
 import org.apache.kafka.clients.admin.ScramMechanism;
 import org.apache.kafka.clients.admin.UserScramCredentialUpsertion;
 import org.junit.jupiter.api.DynamicTest;
-import org.junit.jupiter.api.function.Executable;
 
 /**
- * The program of the Job gives users what is theirs, on a broker that is booted from the files of a
- * bundle with TLS and logins. All cases share it; each has users of its own.
+ * The provisioner applies passwords, ACLs and quotas to a broker that runs a bundle with TLS and
+ * authentication. The cases share the broker, but no users.
  */
 final class ProvisionUserCases {
   private static final String MAIN = "io.github.kafkak3s.provision.Provision";
@@ -68,32 +67,34 @@ final class ProvisionUserCases {
     this.cluster = cluster;
   }
 
-  /** Returns the cases on a release; the broker runs until the stream is closed. */
+  /** Returns the cases for a Kafka release; the broker runs until the stream is closed. */
   static Stream<DynamicTest> on(String release) throws Exception {
-    // Kafka's clients log in by SCRAM with the digits of the locale, and are refused with others.
+    // Kafka's SCRAM client formats numbers in the default locale; brokers reject non-ASCII digits.
     Locale before = Locale.getDefault();
     Locale.setDefault(Locale.ROOT);
     Path directory = CaseFiles.forkDirectory("provision-users").resolve(release);
     ProvisionUserCases cases =
         new ProvisionUserCases(directory, cluster("secured", release, directory));
     return Stream.of(
-            cases.named("waits for a cluster that is not up yet", cases::waits),
-            cases.named("creates, and writes nothing when nothing differs", cases::creates),
-            cases.named("sets a new password alone", cases::changesPassword),
-            cases.named("gives permissions and takes them", cases::changesPermissions),
-            cases.named("denies, also to single hosts", cases::denies),
-            cases.named("changes and removes quotas", cases::changesQuotas),
-            cases.named("changes what it denies", cases::changesDenials),
-            cases.named("deletes all that an absent user had", cases::deletes),
-            cases.named("deletes passwords of two mechanisms", cases::deletesBothMechanisms),
-            cases.named("names what is wrong with a certificate", cases::namesTheCertificate),
-            cases.named("takes awkward names and passwords", cases::takesAwkwardOnes),
-            cases.named("refuses passwords that clients cannot send", cases::refusesPasswords),
-            cases.named("lets users in where something else fails", cases::goesOn),
-            cases.named("runs twice at once", cases::runsTwiceAtOnce),
-            cases.named("makes a hundred topics", cases::makesManyTopics),
-            cases.named("tells no secret", cases::tellsNoSecret),
-            cases.named("knows users by certificate", () -> cases.knowsCertificates(release)))
+            dynamicTest("waits for a cluster that is not up yet", cases::waits),
+            dynamicTest("creates a user, and changes nothing in a second run", cases::creates),
+            dynamicTest("sets only the password that changed", cases::changesPassword),
+            dynamicTest("grants and revokes permissions", cases::changesPermissions),
+            dynamicTest("denies access, optionally per host", cases::denies),
+            dynamicTest("changes and removes quotas", cases::changesQuotas),
+            dynamicTest("adds deny rules first and removes them last", cases::changesDenials),
+            dynamicTest("deletes the password, ACLs and quotas of an absent user", cases::deletes),
+            dynamicTest("deletes passwords of two mechanisms", cases::deletesBothMechanisms),
+            dynamicTest("reports an untrusted certificate", cases::reportsUntrustedCertificate),
+            dynamicTest("accepts unusual names and passwords", cases::acceptsUnusualCredentials),
+            dynamicTest("refuses passwords that clients cannot send", cases::refusesPasswords),
+            dynamicTest("sets passwords when a topic fails", cases::continuesAfterFailure),
+            dynamicTest("tolerates a concurrent run", cases::toleratesConcurrentRun),
+            dynamicTest("creates a hundred topics", cases::createsManyTopics),
+            dynamicTest("leaks no password", cases::leaksNoPassword),
+            dynamicTest(
+                "identifies users by certificate",
+                () -> cases.identifiesUsersByCertificate(release)))
         .onClose(() -> {
           cases.cluster.close();
           Locale.setDefault(before);
@@ -108,10 +109,6 @@ final class ProvisionUserCases {
         observed.clusters().get(0),
         LocalBundles.jars(release),
         new LocalSettings(directory.resolve(bundle), Addressing.OWN_PORTS, Optional.empty(), true));
-  }
-
-  private DynamicTest named(String name, Executable test) {
-    return dynamicTest(name, test);
   }
 
   private void waits() throws Exception {
@@ -199,7 +196,7 @@ final class ProvisionUserCases {
     assertEquals("TopicAuthorizationException", guest.write("billed", "one"));
   }
 
-  /** A right is never wider in between. */
+  /** The user never has more access during the change than before or after it. */
   private void changesDenials() throws Exception {
     declare("partner", "partner");
     String[] state = {
@@ -225,7 +222,7 @@ final class ProvisionUserCases {
         "TopicAuthorizationException", client("partner", "partner").read("placed", "theirs"));
   }
 
-  /** As Bitnami's image creates every user; Kafka refuses both deletions in one request. */
+  /** Bitnami's image creates users with both mechanisms; Kafka rejects deleting both at once. */
   private void deletesBothMechanisms() throws Exception {
     declare("both", "both");
     run(0, "user both");
@@ -241,8 +238,8 @@ final class ProvisionUserCases {
     assertEquals(List.of(DONE), run(0, "user both absent"));
   }
 
-  /** A certificate that clients reject says nothing of the passwords. */
-  private void namesTheCertificate() throws Exception {
+  /** A failed TLS handshake must not be mistaken for a wrong password. */
+  private void reportsUntrustedCertificate() throws Exception {
     declare("named", "named");
     run(0, "user named");
     Identity other = Authority.ofTests(KeyKind.EC)
@@ -306,7 +303,7 @@ final class ProvisionUserCases {
     assertEquals(REFUSED, client("gone", "gone").write("placed", "one"));
   }
 
-  private void takesAwkwardOnes() throws Exception {
+  private void acceptsUnusualCredentials() throws Exception {
     List<String> awkward = List.of(
         "\"quoted\" 'twice'",
         "back\\slash\\\\ and one at the end\\",
@@ -323,7 +320,7 @@ final class ProvisionUserCases {
     declare("typed", "with the line feed of an editor\n");
     state.add("user typed");
     run(0, state.toArray(String[]::new));
-    // A password is tried by logging in with it.
+    // The second run authenticates with each password, so it proves that they work.
     assertEquals(List.of(DONE), run(0, state.toArray(String[]::new)));
     assertEquals(
         "TopicAuthorizationException",
@@ -342,14 +339,14 @@ final class ProvisionUserCases {
       assertEquals(
           List.of(
               "Everything is applied, except:",
-              "The password of user wrong is empty, or contains other characters than those of"
-                  + " ASCII that can be seen. Put another one into its Secret."),
+              "The password of user wrong is empty or contains characters other than printable"
+                  + " ASCII. Change the password in its Secret."),
           run(IMPOSSIBLE, "user wrong"));
     }
   }
 
-  /** A value that the broker refuses; the build refuses it before. */
-  private void goesOn() throws Exception {
+  /** The broker rejects this value. In a real project, generate would have rejected it. */
+  private void continuesAfterFailure() throws Exception {
     declare("patient", "patient");
     List<String> output = run(
         IMPOSSIBLE, "topic broken retention.ms=x", "user patient", "allow patient read group *");
@@ -362,7 +359,7 @@ final class ProvisionUserCases {
         run(0, "topic broken retention.ms=5", "user patient", "allow patient read group *"));
   }
 
-  private void runsTwiceAtOnce() throws Exception {
+  private void toleratesConcurrentRun() throws Exception {
     List<String> lines = new ArrayList<>();
     for (int i = 0; i < 20; i++) {
       declare("twin-" + i, "twin " + i);
@@ -377,7 +374,7 @@ final class ProvisionUserCases {
     assertEquals(List.of(DONE), run(0, state));
   }
 
-  private void makesManyTopics() throws Exception {
+  private void createsManyTopics() throws Exception {
     String[] state = Stream.iterate(0, i -> i < 100, i -> i + 1)
         .map(i -> "topic many." + i)
         .toArray(String[]::new);
@@ -385,8 +382,8 @@ final class ProvisionUserCases {
     assertEquals(List.of(DONE), run(0, state));
   }
 
-  /** Neither in what the runs have said, nor in a file that others may read. */
-  private void tellsNoSecret() throws Exception {
+  /** No password appears in the output of a run or in a world-readable file. */
+  private void leaksNoPassword() throws Exception {
     assertTrue(secrets.size() > 30);
     try (Stream<Path> files = Files.walk(directory)) {
       for (Path file : files.filter(Files::isRegularFile).toList()) {
@@ -402,9 +399,9 @@ final class ProvisionUserCases {
     }
   }
 
-  private void knowsCertificates(String release) throws Exception {
+  private void identifiesUsersByCertificate(String release) throws Exception {
     ManifestModel bundle = LocalBundles.golden("cert-manager");
-    // The one that all cases share has done its work.
+    // This is the last case, so the shared broker can stop.
     cluster.close();
     try (LocalCluster other = cluster("cert-manager", release, directory)) {
       LocalBundles.startAndAwaitReady(other);
@@ -431,7 +428,7 @@ final class ProvisionUserCases {
     secrets.add(password.strip());
   }
 
-  /** Returns a client that has nothing but the authority, a name and a password. */
+  /** Returns a client that has only the CA certificate, a user name and a password. */
   private UserClient client(String user, String password) throws Exception {
     Properties options =
         UserClient.of(cluster.clientProperties(cluster.clientListener())).options();
@@ -447,7 +444,7 @@ final class ProvisionUserCases {
     return start(state).end(exit);
   }
 
-  /** Starts the program as a process of its own, as in the cluster. */
+  /** Starts the provisioner as a separate process, as in a pod. */
   private Run start(String... state) throws Exception {
     return startAt(cluster.bootstrapServers().get(cluster.clientListener()), state);
   }
@@ -472,34 +469,34 @@ final class ProvisionUserCases {
             own.toString(),
             servers),
         errors);
-    Path said = directory.resolve("said-" + runs);
+    Path output = directory.resolve("output-" + runs);
     Thread reader = new Thread(() -> {
       try {
-        Files.copy(process.getInputStream(), said);
+        Files.copy(process.getInputStream(), output);
       } catch (IOException e) {
         throw new IllegalStateException(e);
       }
     });
-    Files.deleteIfExists(said);
+    Files.deleteIfExists(output);
     reader.start();
-    return new Run(process, reader, said);
+    return new Run(process, reader, output);
   }
 
   /** A run of the program. */
-  private record Run(Process process, Thread reader, Path said) {
+  private record Run(Process process, Thread reader, Path output) {
     void awaitLine(String start) throws Exception {
       long end = System.nanoTime() + TimeUnit.SECONDS.toNanos(180);
-      while (!Files.exists(said) || !Files.readString(said).contains(start)) {
+      while (!Files.exists(output) || !Files.readString(output).contains(start)) {
         assertTrue(process.isAlive() && System.nanoTime() < end);
         Thread.sleep(100);
       }
     }
 
-    /** Returns the program's own lines; the logging of local brokers adds those of its client. */
+    /** Waits for an exit code, and returns the output without the Kafka client's log lines. */
     List<String> end(int exit) throws Exception {
       assertTrue(process.waitFor(240, TimeUnit.SECONDS), () -> process + " still runs");
       reader.join();
-      List<String> lines = Files.readAllLines(said);
+      List<String> lines = Files.readAllLines(output);
       assertEquals(exit, process.exitValue(), lines::toString);
       return lines.stream()
           .filter(line -> !line.contains(" ERROR ") && !line.startsWith("waiting for the cluster"))

@@ -1,0 +1,129 @@
+package io.github.kafkak3s.provision;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import org.apache.kafka.common.TopicPartition;
+import org.junit.jupiter.api.Test;
+
+class PlannerTest {
+  private static final Set<Integer> NONE = Set.of();
+  private static final TopicPartition ORDERS = new TopicPartition("orders", 0);
+
+  @Test
+  void addedBrokerGetsItsShareOfReplicasAndLeaders() {
+    SimulatedCluster cluster = SimulatedCluster.withBrokers(4);
+    cluster.addTopic("orders", 12, 3, 3, 100);
+    cluster.settle(Set.of(3));
+    assertEquals(Map.of(0, 9, 1, 9, 2, 9, 3, 9), cluster.layout().replicaCounts());
+    assertEquals(Map.of(0, 3, 1, 3, 2, 3, 3, 3), cluster.preferredLeaderCounts());
+    assertEquals(900, cluster.copiedBytes());
+  }
+
+  @Test
+  void spreadsTopicsWithOnePartitionByTheirTotal() {
+    SimulatedCluster cluster = SimulatedCluster.withBrokers(4);
+    for (int topic = 0; topic < 12; topic++) {
+      cluster.add("topic-" + topic, topic % 3);
+    }
+    cluster.settle(Set.of(3));
+    assertEquals(Map.of(0, 3, 1, 3, 2, 3, 3, 3), cluster.layout().replicaCounts());
+  }
+
+  @Test
+  void brokersAddedToOneRackShareOnlyThatRacksReplicas() {
+    SimulatedCluster cluster = SimulatedCluster.withRacks("a", "b", "c", "c", "c");
+    cluster.addTopic("orders", 30, 3, 3, 100);
+    cluster.settle(Set.of(3, 4));
+    assertEquals(Map.of(0, 30, 1, 30, 2, 10, 3, 10, 4, 10), cluster.layout().replicaCounts());
+  }
+
+  @Test
+  void keepsUnevenPlacementWhenNothingIsRequested() {
+    SimulatedCluster cluster = SimulatedCluster.withBrokers(4);
+    cluster.addTopic("orders", 12, 2, 2, 100);
+    Map<TopicPartition, List<Integer>> before = cluster.layout().assignment();
+    cluster.settle(NONE, "topic orders replicas=2");
+    assertEquals(before, cluster.layout().assignment());
+  }
+
+  @Test
+  void drainWithoutSpareBrokerMovesSingleReplicasAndLeadership() {
+    SimulatedCluster cluster = SimulatedCluster.withBrokers(3);
+    cluster.add("orders", 2, 0, 1);
+    cluster.add("cache", 2);
+    Plan last = cluster.settle(NONE, "drain 2");
+    assertEquals(List.of(0, 1, 2), cluster.replicas("orders"));
+    assertEquals(1, cluster.replicas("cache").size());
+    assertEquals(Map.of(Obstacle.NO_OTHER_BROKER, List.of(ORDERS)), last.obstacles());
+  }
+
+  @Test
+  void fullDiskInTheOnlyUnusedRackBlocksTheMove() {
+    SimulatedCluster cluster = SimulatedCluster.withRacks("a", "b", "b", "a");
+    cluster.add("orders", 0, 1);
+    cluster.setRoom(2, 99);
+    Plan last = cluster.settle(NONE, "drain 1");
+    assertEquals(List.of(0, 1), cluster.replicas("orders"));
+    assertEquals(Map.of(Obstacle.NO_ROOM, List.of(ORDERS)), last.obstacles());
+  }
+
+  @Test
+  void lowersReplicationFactorOnlyWithShrinkLine() {
+    SimulatedCluster cluster = SimulatedCluster.withRacks("a", "b", "a");
+    cluster.add("orders", 0, 1, 2);
+    cluster.settle(NONE, "topic orders replicas=2", "replicate * replicas=1");
+    assertEquals(List.of(0, 1, 2), cluster.replicas("orders"));
+    cluster.settle(NONE, "topic orders replicas=2", "shrink orders");
+    assertEquals(List.of(0, 1), cluster.replicas("orders"));
+    assertEquals(0, cluster.copiedBytes());
+  }
+
+  @Test
+  void waitsToLowerReplicationFactorWhileAReplicaLags() {
+    SimulatedCluster cluster = SimulatedCluster.withBrokers(3);
+    cluster.add(new Partition(ORDERS, List.of(0, 1, 2), List.of(2), true), 100);
+    Plan last = cluster.settle(NONE, "topic orders replicas=1", "shrink orders");
+    assertEquals(Map.of(Obstacle.NOT_IN_SYNC, List.of(ORDERS)), last.obstacles());
+  }
+
+  @Test
+  void raisingReplicationFactorSpreadsPreferredLeaders() {
+    SimulatedCluster cluster = SimulatedCluster.withBrokers(3);
+    cluster.addTopic("orders", 12, 1, 1, 100);
+    cluster.add("cache", 0);
+    cluster.settle(NONE, "replicate * replicas=3", "topic cache replicas=1");
+    assertEquals(Map.of(0, 13, 1, 12, 2, 12), cluster.layout().replicaCounts());
+    assertEquals(Map.of(0, 5, 1, 4, 2, 4), cluster.preferredLeaderCounts());
+  }
+
+  @Test
+  void reportsPartitionWhoseOnlyReplicaIsOnARemovedBroker() {
+    SimulatedCluster cluster = SimulatedCluster.withBrokers(3);
+    cluster.add("orders", 2);
+    cluster.add("payments", 2, 0);
+    cluster.stop(2);
+    Plan last = cluster.settle(NONE, "removed 2");
+    assertEquals(List.of(2), cluster.replicas("orders"));
+    assertEquals(Set.of(0, 1), Set.copyOf(cluster.replicas("payments")));
+    assertEquals(Map.of(Obstacle.ONLY_ON_REMOVED_BROKER, List.of(ORDERS)), last.obstacles());
+  }
+
+  @Test
+  void reportsFewerRemainingBrokersThanReplicas() {
+    SimulatedCluster cluster = SimulatedCluster.withBrokers(3);
+    cluster.add("orders", 0, 1, 2);
+    cluster.stop(2);
+    Plan last = cluster.settle(NONE, "removed 2");
+    assertEquals(Map.of(Obstacle.NO_REPLACEMENT, List.of(ORDERS)), last.obstacles());
+  }
+
+  @Test
+  void roomIsHalfOfTheFreeSpaceButNeverTheLastTenth() {
+    assertEquals(400, Disks.room(800, 1000));
+    assertEquals(50, Disks.room(150, 1000));
+    assertEquals(0, Disks.room(90, 1000));
+  }
+}

@@ -1,0 +1,140 @@
+package io.github.kafkak3s.provision;
+
+import static org.apache.kafka.common.config.TopicConfig.MIN_IN_SYNC_REPLICAS_CONFIG;
+
+import io.github.kafkak3s.provision.DesiredState.Item;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Map;
+import java.util.Properties;
+import java.util.Set;
+import java.util.concurrent.ExecutionException;
+import org.apache.kafka.clients.admin.Admin;
+import org.apache.kafka.clients.admin.Config;
+import org.apache.kafka.clients.admin.ConfigEntry.ConfigSource;
+import org.apache.kafka.clients.admin.ListTopicsOptions;
+import org.apache.kafka.common.config.ConfigResource;
+
+/**
+ * Compares the whole desired state with the cluster, except for the placement of replicas.
+ *
+ * <p>While a topic is growing, that is, waiting for more replicas, {@code min.insync.replicas} is
+ * not raised: Kafka counts a replica as soon as its copy starts, so writes would fail until it
+ * ends.
+ */
+final class ClusterChanges {
+  private final DesiredState state;
+  private final PlacementGoals goals;
+  private final Properties client;
+  private final Path passwords;
+  private final String userServers;
+  private boolean hasPostponedConfigs;
+
+  /**
+   * Creates a comparison.
+   *
+   * @param passwords a directory with one file per user; null if users have no passwords
+   * @param userServers the bootstrap servers for users; null if users have no passwords
+   */
+  ClusterChanges(
+      DesiredState state,
+      PlacementGoals goals,
+      Properties client,
+      Path passwords,
+      String userServers) {
+    this.state = state;
+    this.goals = goals;
+    this.client = client;
+    this.passwords = passwords;
+    this.userServers = userServers;
+  }
+
+  /** Returns whether a comparison has found growing topics, so their configs are not final. */
+  boolean hasPostponedConfigs() {
+    return hasPostponedConfigs;
+  }
+
+  /** Returns the topics that need more replicas, each with its current replication factor. */
+  Map<String, Integer> growingTopics(Admin admin) throws ExecutionException, InterruptedException {
+    Map<String, Integer> growing = Layout.read(admin).growingTopics(goals);
+    hasPostponedConfigs |= !growing.isEmpty();
+    return growing;
+  }
+
+  Changes compareAll(Admin admin) throws ExecutionException, InterruptedException, IOException {
+    Changes changes = new Changes();
+    compareInheritedConfigs(admin, changes, growingTopics(admin)).compare(state.of("topic"));
+    compareUsers(admin, changes);
+    new FeatureChanges(admin, changes).compare(state.options("feature"));
+    return changes;
+  }
+
+  /** Compares only the configs of brokers and of existing topics. */
+  Changes compareConfigs(Admin admin, Map<String, Integer> growing)
+      throws ExecutionException, InterruptedException {
+    Changes changes = new Changes();
+    compareInheritedConfigs(admin, changes, growing).compareConfigs(state.of("topic"));
+    return changes;
+  }
+
+  /**
+   * Compares the cluster-wide defaults and the internal topics, and returns the comparison for the
+   * declared topics, which depends on those defaults. Defaults that are not declared are kept.
+   */
+  private TopicChanges compareInheritedConfigs(
+      Admin admin, Changes changes, Map<String, Integer> growing)
+      throws ExecutionException, InterruptedException {
+    ConfigResource brokers = new ConfigResource(ConfigResource.Type.BROKER, "");
+    Config config = admin.describeConfigs(List.of(brokers)).all().get().get(brokers);
+    Map<String, String> actual =
+        DynamicConfigs.overrides(config, ConfigSource.DYNAMIC_DEFAULT_BROKER_CONFIG);
+    Map<String, String> desired = state.options("default");
+    actual.keySet().retainAll(desired.keySet());
+    if (!growing.isEmpty() && !state.of("replicate").isEmpty()) {
+      desired.put(
+          MIN_IN_SYNC_REPLICAS_CONFIG, actual.getOrDefault(MIN_IN_SYNC_REPLICAS_CONFIG, "1"));
+    }
+    new ConfigChanges(admin, changes).compare(brokers, "all brokers", desired, actual);
+    if (growing.isEmpty()) {
+      compareInternalTopics(admin, changes);
+    }
+    String minIsr = desired.getOrDefault(MIN_IN_SYNC_REPLICAS_CONFIG, "1");
+    return new TopicChanges(admin, changes, goals, growing, minIsr);
+  }
+
+  /** Kafka's internal topics keep the minimum that they were created with on fewer brokers. */
+  private void compareInternalTopics(Admin admin, Changes changes)
+      throws ExecutionException, InterruptedException {
+    Set<String> topics =
+        admin.listTopics(new ListTopicsOptions().listInternal(true)).names().get();
+    for (Item topic : state.of("replicate")) {
+      String minIsr = topic.options().get(MIN_IN_SYNC_REPLICAS_CONFIG);
+      if (minIsr != null && topics.contains(topic.name())) {
+        ConfigResource resource = DynamicConfigs.topic(topic.name());
+        Map<String, String> desired = Map.of(MIN_IN_SYNC_REPLICAS_CONFIG, minIsr);
+        Map<String, String> actual =
+            new DynamicConfigs(admin).overrides(List.of(resource)).get(resource);
+        actual.keySet().retainAll(desired.keySet());
+        new ConfigChanges(admin, changes)
+            .compare(resource, "topic " + topic.name(), desired, actual);
+      }
+    }
+  }
+
+  private void compareUsers(Admin admin, Changes changes)
+      throws ExecutionException, InterruptedException, IOException {
+    List<Item> users = state.of("user");
+    if (users.isEmpty()) {
+      return;
+    }
+    boolean byCertificate = state.of("login").get(0).name().equals("mutual-tls");
+    UserChanges userChanges = new UserChanges(admin, changes, client, byCertificate);
+    if (passwords != null) {
+      userChanges.comparePasswords(users, passwords, userServers);
+    }
+    userChanges.compareQuotas(users);
+    new PermissionChanges(admin, changes, byCertificate)
+        .compare(users, state.of("allow"), state.of("deny"));
+  }
+}

@@ -1,0 +1,56 @@
+package io.github.kafkak3s.provision;
+
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import org.apache.kafka.clients.admin.Admin;
+import org.apache.kafka.clients.admin.AlterConfigOp;
+import org.apache.kafka.clients.admin.AlterConfigOp.OpType;
+import org.apache.kafka.clients.admin.ConfigEntry;
+import org.apache.kafka.common.config.ConfigResource;
+
+/** Compares the config overrides of one resource, such as a topic. */
+final class ConfigChanges {
+  private final Admin admin;
+  private final Changes changes;
+
+  ConfigChanges(Admin admin, Changes changes) {
+    this.admin = admin;
+    this.changes = changes;
+  }
+
+  /**
+   * Adds one change that replaces the actual overrides with the desired overrides.
+   *
+   * @param owner the name of the resource in the log
+   * @param desired the overrides to set
+   * @param actual the current overrides; any that is not desired is removed
+   */
+  void compare(
+      ConfigResource resource,
+      String owner,
+      Map<String, String> desired,
+      Map<String, String> actual) {
+    List<AlterConfigOp> operations = new ArrayList<>();
+    List<String> differences = new ArrayList<>();
+    desired.forEach((name, value) -> {
+      String old = actual.get(name);
+      if (!value.equals(old)) {
+        operations.add(new AlterConfigOp(new ConfigEntry(name, value), OpType.SET));
+        differences.add(name + "=" + value + (old == null ? "" : " (was " + old + ")"));
+      }
+    });
+    actual.forEach((name, old) -> {
+      if (!desired.containsKey(name)) {
+        operations.add(new AlterConfigOp(new ConfigEntry(name, null), OpType.DELETE));
+        differences.add(name + " removed (was " + old + ")");
+      }
+    });
+    if (!operations.isEmpty()) {
+      changes.add(
+          Changes.Stage.SET,
+          owner + ": " + String.join(", ", differences),
+          () -> admin.incrementalAlterConfigs(Map.of(resource, operations)).all());
+    }
+  }
+}

@@ -1,0 +1,53 @@
+package io.github.kafkak3s.provision;
+
+import java.util.Collection;
+import java.util.HashMap;
+import java.util.Map;
+import java.util.concurrent.ExecutionException;
+import org.apache.kafka.clients.admin.Admin;
+import org.apache.kafka.clients.admin.LogDirDescription;
+import org.apache.kafka.common.TopicPartition;
+
+/** The size of each partition and the space that each broker has for new replicas, in bytes. */
+final class Disks {
+  private final Map<TopicPartition, Long> sizes;
+  private final Map<Integer, Long> room;
+
+  Disks(Map<TopicPartition, Long> sizes, Map<Integer, Long> room) {
+    this.sizes = sizes;
+    this.room = room;
+  }
+
+  /** Kafka chooses the disk for a new replica, so a broker's fullest working disk is its limit. */
+  static Disks read(Admin admin, Collection<Integer> brokers)
+      throws ExecutionException, InterruptedException {
+    Map<TopicPartition, Long> sizes = new HashMap<>();
+    Map<Integer, Long> room = new HashMap<>();
+    admin.describeLogDirs(brokers).allDescriptions().get().forEach((broker, disks) -> {
+      for (LogDirDescription disk : disks.values()) {
+        if (disk.error() == null) {
+          disk.replicaInfos().forEach((id, replica) -> sizes.merge(id, replica.size(), Math::max));
+          long free = disk.usableBytes().orElse(Long.MAX_VALUE);
+          room.merge(broker, room(free, disk.totalBytes().orElse(0)), Math::min);
+        }
+      }
+    });
+    return new Disks(sizes, room);
+  }
+
+  /**
+   * One batch of copies may use half of the free space, but never the last tenth of the disk, where
+   * the kubelet starts to evict pods.
+   */
+  static long room(long freeBytes, long totalBytes) {
+    return Math.max(0, Math.min(freeBytes / 2, freeBytes - totalBytes / 10));
+  }
+
+  long room(int broker) {
+    return room.getOrDefault(broker, 0L);
+  }
+
+  long size(Partition partition) {
+    return sizes.getOrDefault(partition.id(), 0L);
+  }
+}

@@ -1,0 +1,93 @@
+package io.github.kafkak3s.provision;
+
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
+import java.util.concurrent.ExecutionException;
+import org.apache.kafka.clients.admin.Admin;
+import org.apache.kafka.clients.admin.AlterConfigOp;
+import org.apache.kafka.clients.admin.AlterConfigOp.OpType;
+import org.apache.kafka.clients.admin.Config;
+import org.apache.kafka.clients.admin.ConfigEntry;
+import org.apache.kafka.clients.admin.ConfigEntry.ConfigSource;
+import org.apache.kafka.common.config.ConfigResource;
+import org.apache.kafka.common.errors.UnknownTopicOrPartitionException;
+
+/** Reads and writes the config overrides of topics and brokers. */
+final class DynamicConfigs {
+  /** Kafka returns every property of a resource, so one response for all could fill the heap. */
+  private static final int RESOURCES_PER_REQUEST = 200;
+
+  private final Admin admin;
+
+  DynamicConfigs(Admin admin) {
+    this.admin = admin;
+  }
+
+  static ConfigResource topic(String name) {
+    return new ConfigResource(ConfigResource.Type.TOPIC, name);
+  }
+
+  static ConfigResource broker(int id) {
+    return new ConfigResource(ConfigResource.Type.BROKER, Integer.toString(id));
+  }
+
+  /** Returns the properties that are set at one level, without the inherited ones. */
+  static Map<String, String> overrides(Config config, ConfigSource level) {
+    Map<String, String> overrides = new TreeMap<>();
+    for (ConfigEntry entry : config.entries()) {
+      if (entry.source() == level && entry.value() != null) {
+        overrides.put(entry.name(), entry.value());
+      }
+    }
+    return overrides;
+  }
+
+  /** Returns the properties that are set on each of some topics or running brokers. */
+  Map<ConfigResource, Map<String, String>> overrides(Collection<ConfigResource> resources)
+      throws ExecutionException, InterruptedException {
+    Map<ConfigResource, Map<String, String>> overrides = new HashMap<>();
+    List<ConfigResource> all = new ArrayList<>(resources);
+    for (int start = 0; start < all.size(); start += RESOURCES_PER_REQUEST) {
+      int end = Math.min(all.size(), start + RESOURCES_PER_REQUEST);
+      admin.describeConfigs(all.subList(start, end)).all().get().forEach((resource, config) -> {
+        ConfigSource level = resource.type() == ConfigResource.Type.TOPIC
+            ? ConfigSource.DYNAMIC_TOPIC_CONFIG
+            : ConfigSource.DYNAMIC_BROKER_CONFIG;
+        overrides.put(resource, overrides(config, level));
+      });
+    }
+    return overrides;
+  }
+
+  /** Returns the value in effect, whether it is set on the resource or inherited. */
+  ConfigEntry effective(ConfigResource resource, String name)
+      throws ExecutionException, InterruptedException {
+    return admin.describeConfigs(List.of(resource)).all().get().get(resource).get(name);
+  }
+
+  void set(ConfigResource resource, String name, String value)
+      throws ExecutionException, InterruptedException {
+    alter(resource, new AlterConfigOp(new ConfigEntry(name, value), OpType.SET));
+  }
+
+  void delete(ConfigResource resource, String name)
+      throws ExecutionException, InterruptedException {
+    alter(resource, new AlterConfigOp(new ConfigEntry(name, null), OpType.DELETE));
+  }
+
+  private void alter(ConfigResource resource, AlterConfigOp operation)
+      throws ExecutionException, InterruptedException {
+    try {
+      admin.incrementalAlterConfigs(Map.of(resource, List.of(operation))).all().get();
+    } catch (ExecutionException e) {
+      // A deleted topic needs no config.
+      if (!(e.getCause() instanceof UnknownTopicOrPartitionException)) {
+        throw e;
+      }
+    }
+  }
+}

@@ -1,0 +1,130 @@
+package io.github.kafkak3s.provision;
+
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.concurrent.ExecutionException;
+import java.util.stream.Collectors;
+import org.apache.kafka.clients.admin.Admin;
+import org.apache.kafka.clients.admin.ListTopicsOptions;
+import org.apache.kafka.clients.admin.PartitionReassignment;
+import org.apache.kafka.clients.admin.TopicDescription;
+import org.apache.kafka.common.KafkaFuture;
+import org.apache.kafka.common.Node;
+import org.apache.kafka.common.TopicPartition;
+import org.apache.kafka.common.TopicPartitionInfo;
+import org.apache.kafka.common.errors.UnknownTopicOrPartitionException;
+
+/** A snapshot of the running brokers, the partitions, and the reassignments in progress. */
+final class Layout {
+  /** The rack of each running broker; null if the broker has no {@code broker.rack}. */
+  private final Map<Integer, String> racks;
+
+  private final List<Partition> partitions;
+  private final Map<TopicPartition, PartitionReassignment> reassignments;
+
+  Layout(
+      Map<Integer, String> racks,
+      List<Partition> partitions,
+      Map<TopicPartition, PartitionReassignment> reassignments) {
+    this.racks = new TreeMap<>(racks);
+    this.partitions = partitions;
+    this.reassignments = reassignments;
+  }
+
+  static Layout read(Admin admin) throws ExecutionException, InterruptedException {
+    Map<Integer, String> racks = new HashMap<>();
+    admin.describeCluster().nodes().get().forEach(broker -> racks.put(broker.id(), broker.rack()));
+    // Read first: in the other order, a reassignment that ends in between looks like extra
+    // replicas.
+    Map<TopicPartition, PartitionReassignment> running =
+        admin.listPartitionReassignments().reassignments().get();
+    List<Partition> partitions = new ArrayList<>();
+    for (TopicDescription topic : describeAllTopics(admin)) {
+      for (TopicPartitionInfo info : topic.partitions()) {
+        TopicPartition id = new TopicPartition(topic.name(), info.partition());
+        List<Integer> replicas = ids(info.replicas());
+        if (running.containsKey(id)) {
+          replicas = new ArrayList<>(running.get(id).replicas());
+          replicas.removeAll(running.get(id).addingReplicas());
+        }
+        boolean hasLeader =
+            info.leader() != null && racks.containsKey(info.leader().id());
+        partitions.add(new Partition(id, replicas, ids(info.isr()), hasLeader));
+      }
+    }
+    return new Layout(racks, partitions, running);
+  }
+
+  private static List<TopicDescription> describeAllTopics(Admin admin)
+      throws ExecutionException, InterruptedException {
+    Set<String> names =
+        admin.listTopics(new ListTopicsOptions().listInternal(true)).names().get();
+    List<TopicDescription> topics = new ArrayList<>();
+    for (KafkaFuture<TopicDescription> topic :
+        new TreeMap<>(admin.describeTopics(names).topicNameValues()).values()) {
+      try {
+        topics.add(topic.get());
+      } catch (ExecutionException e) {
+        // A topic may be deleted, or still unknown to this broker, between the two requests.
+        if (!(e.getCause() instanceof UnknownTopicOrPartitionException)) {
+          throw e;
+        }
+      }
+    }
+    return topics;
+  }
+
+  private static List<Integer> ids(List<Node> nodes) {
+    return nodes.stream().map(Node::id).collect(Collectors.toList());
+  }
+
+  /** Returns the ids of the running brokers in ascending order. */
+  Set<Integer> brokers() {
+    return racks.keySet();
+  }
+
+  /** Returns all partitions, sorted by topic. */
+  List<Partition> partitions() {
+    return partitions;
+  }
+
+  Map<TopicPartition, PartitionReassignment> reassignments() {
+    return reassignments;
+  }
+
+  /** Returns whether a broker is in the same rack as another broker of the list. */
+  boolean sharesRack(int broker, List<Integer> others) {
+    String rack = racks.get(broker);
+    return rack != null
+        && others.stream().anyMatch(other -> other != broker && rack.equals(racks.get(other)));
+  }
+
+  /** Returns the number of replicas on each broker that has any, whether it is running or not. */
+  Map<Integer, Integer> replicaCounts() {
+    Map<Integer, Integer> counts = new TreeMap<>();
+    for (Partition partition : partitions) {
+      partition.replicas().forEach(broker -> counts.merge(broker, 1, Integer::sum));
+    }
+    return counts;
+  }
+
+  /** Returns the topics that need more replicas, each with the size of its smallest replica set. */
+  Map<String, Integer> growingTopics(PlacementGoals goals) {
+    Map<String, Integer> growing = new TreeMap<>();
+    for (Partition partition : partitions) {
+      if (partition.replicas().size() < goals.replicationFactor(partition)) {
+        growing.merge(partition.id().topic(), partition.replicas().size(), Math::min);
+      }
+    }
+    return growing;
+  }
+
+  /** Returns the replicas of every partition, for comparing two snapshots. */
+  Map<TopicPartition, List<Integer>> assignment() {
+    return partitions.stream().collect(Collectors.toMap(Partition::id, Partition::replicas));
+  }
+}

@@ -1,0 +1,30 @@
+package io.github.kafkak3s.provision;
+
+import java.util.Comparator;
+import java.util.HashMap;
+import java.util.Map;
+
+/** Counts replicas, or preferred leaders, per broker: for each topic and in total. */
+final class Load {
+  private final Map<String, Map<Integer, Integer>> byTopic = new HashMap<>();
+  private final Map<Integer, Integer> total = new HashMap<>();
+
+  void add(String topic, int broker, int count) {
+    byTopic.computeIfAbsent(topic, name -> new HashMap<>()).merge(broker, count, Integer::sum);
+    total.merge(broker, count, Integer::sum);
+  }
+
+  int of(String topic, int broker) {
+    return byTopic.getOrDefault(topic, Map.of()).getOrDefault(broker, 0);
+  }
+
+  int total(int broker) {
+    return total.getOrDefault(broker, 0);
+  }
+
+  /** Orders brokers by their count for a topic, then by their total; the least loaded is first. */
+  Comparator<Integer> order(String topic) {
+    return Comparator.<Integer>comparingInt(broker -> of(topic, broker))
+        .thenComparingInt(this::total);
+  }
+}

@@ -1,0 +1,49 @@
+package io.github.kafkak3s.provision;
+
+import java.io.PrintStream;
+import java.util.HashSet;
+import java.util.Set;
+
+/** The provisioner's output. If a container fails, its last lines become the pod's status. */
+final class Log {
+  private final PrintStream out;
+  private final Set<String> printed = new HashSet<>();
+
+  Log(PrintStream out) {
+    this.out = out;
+  }
+
+  /** Returns the messages of an error and its causes; for TLS, only the innermost is useful. */
+  static String reason(Throwable error) {
+    StringBuilder text = new StringBuilder(String.valueOf(error.getMessage()));
+    for (Throwable cause = error.getCause(); cause != null; cause = cause.getCause()) {
+      if (cause.getMessage() != null && text.indexOf(cause.getMessage()) < 0) {
+        text.append(": ").append(cause.getMessage());
+      }
+    }
+    return text.toString();
+  }
+
+  void line(String text) {
+    out.println(text);
+  }
+
+  /** Prints a line unless it was printed since the last {@link #allowRepeats}. */
+  void once(String text) {
+    if (printed.add(text)) {
+      line(text);
+    }
+  }
+
+  /** Reports a failed request once per type of error, because each timeout has a new message. */
+  void waitingForCluster(Exception error) {
+    Throwable cause = error.getCause() == null ? error : error.getCause();
+    if (printed.add(cause.getClass().getName())) {
+      line("waiting for the cluster: " + reason(cause));
+    }
+  }
+
+  void allowRepeats() {
+    printed.clear();
+  }
+}

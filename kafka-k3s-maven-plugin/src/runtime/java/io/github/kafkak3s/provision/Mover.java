@@ -1,0 +1,193 @@
+package io.github.kafkak3s.provision;
+
+import io.github.kafkak3s.provision.Obstacle.Effect;
+import java.time.Duration;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.TreeSet;
+import java.util.concurrent.ExecutionException;
+import java.util.stream.Collectors;
+import org.apache.kafka.clients.admin.Admin;
+import org.apache.kafka.common.TopicPartition;
+import org.apache.kafka.common.config.ConfigResource;
+import org.apache.kafka.common.errors.BrokerIdNotRegisteredException;
+
+/**
+ * Moves replicas until they match the {@link PlacementGoals}, one batch at a time. Each round reads
+ * the cluster and plans again, so a mover can be killed at any point and the next one continues.
+ */
+final class Mover {
+  /** The result of a round. */
+  enum Progress {
+    /** Replicas are moving, or the mover is waiting for something that clears by itself. */
+    BUSY,
+    /** Every replica that can move is in its place. */
+    SETTLED,
+    /** The remaining moves need the user; see {@link #failures}. */
+    BLOCKED
+  }
+
+  /** Small batches limit the extra disk space in use, and the work that a revert throws away. */
+  static final Plan.Limit BATCH =
+      (partitions, bytes) -> partitions >= 32 || (partitions >= 4 && bytes >= 256L << 20);
+
+  /** How long to wait for a stopped broker, which may be restarting, before planning without it. */
+  private static final Duration BROKER_TIMEOUT = Duration.ofMinutes(5);
+
+  private final PlacementGoals goals;
+  private final Log log;
+  private final Throttles throttles;
+  private final UnderfilledBrokers underfilled;
+  private final MinIsrCaps minIsrCaps;
+  private final Reassignments reassignments;
+  private Map<TopicPartition, List<Integer>> previousAssignment = Map.of();
+  private long allBrokersLastSeenNanos = System.nanoTime();
+  private List<String> failures = List.of();
+
+  Mover(DesiredState state, PlacementGoals goals, Log log) {
+    this.goals = goals;
+    this.log = log;
+    this.throttles = new Throttles(goals.throttle(), state);
+    this.underfilled = new UnderfilledBrokers(goals);
+    this.minIsrCaps = new MinIsrCaps(log);
+    this.reassignments = new Reassignments(log);
+  }
+
+  /** Returns the reasons for the last {@link Progress#BLOCKED}, as messages for the user. */
+  List<String> failures() {
+    return failures;
+  }
+
+  /** Reads the cluster and starts at most one batch. */
+  Progress round(Admin admin) throws ExecutionException, InterruptedException {
+    DynamicConfigs configs = new DynamicConfigs(admin);
+    Layout layout = Layout.read(admin);
+    Map<ConfigResource, Map<String, String>> brokerConfigs = configs.overrides(
+        layout.brokers().stream().map(DynamicConfigs::broker).collect(Collectors.toList()));
+    throttles.adopt(configs, layout, brokerConfigs);
+    underfilled.update(configs, layout, brokerConfigs);
+    Set<Integer> stopped = stoppedBrokers(layout);
+    if (stopped.isEmpty()) {
+      allBrokersLastSeenNanos = System.nanoTime();
+    }
+    if (superviseRunningMoves(admin, configs, layout)) {
+      previousAssignment = Map.of();
+      return Progress.BUSY;
+    }
+    Disks disks = Disks.read(admin, layout.brokers());
+    Plan plan = Planner.plan(layout, disks, goals, underfilled.ids(), BATCH);
+    boolean hasWork = !plan.moves().isEmpty()
+        || !plan.obstacles().isEmpty()
+        || !underfilled.ids().isEmpty()
+        || throttles.areSet();
+    if (hasWork && (!isConfirmed(layout) || waitsFor(stopped))) {
+      return Progress.BUSY;
+    }
+    reassignments.electLeaders(admin);
+    minIsrCaps.restore(configs);
+    if (!plan.moves().isEmpty()) {
+      previousAssignment = Map.of();
+      log.allowRepeats();
+      throttles.set(configs, plan);
+      minIsrCaps.set(configs, plan.moves().keySet());
+      reassignments.start(admin, plan, disks);
+      return Progress.BUSY;
+    }
+    throttles.remove(configs, layout.brokers());
+    if (!plan.has(Effect.WAIT)) {
+      underfilled.clear(configs, brokerConfigs);
+    }
+    return finish(admin, layout, plan, stopped);
+  }
+
+  /** Returns whether reassignments are in progress. One without a leader cannot progress. */
+  private boolean superviseRunningMoves(Admin admin, DynamicConfigs configs, Layout layout)
+      throws ExecutionException, InterruptedException {
+    reassignments.cancelObsolete(admin, layout, goals, underfilled.ids());
+    List<Partition> moving = layout.partitions().stream()
+        .filter(each -> each.hasLeader() && layout.reassignments().containsKey(each.id()))
+        .collect(Collectors.toList());
+    if (throttles.areSet()) {
+      // The init container of a new pod removes the caps of declared topics.
+      minIsrCaps.set(configs, moving);
+    }
+    return !moving.isEmpty();
+  }
+
+  /**
+   * Returns whether the previous round saw the same replicas. A broker still lists both the old and
+   * the new replicas for a moment after the controller has completed a reassignment.
+   */
+  private boolean isConfirmed(Layout layout) {
+    Map<TopicPartition, List<Integer>> before = previousAssignment;
+    previousAssignment = layout.assignment();
+    return previousAssignment.equals(before);
+  }
+
+  /** Returns the brokers that belong to the cluster and stay in it, but are not running. */
+  private Set<Integer> stoppedBrokers(Layout layout) {
+    Set<Integer> stopped = new TreeSet<>(layout.replicaCounts().keySet());
+    stopped.addAll(goals.added());
+    stopped.removeIf(id -> layout.brokers().contains(id) || goals.isLeaving(id));
+    return stopped;
+  }
+
+  private boolean waitsFor(Set<Integer> stopped) {
+    stopped.forEach(id -> log.once("waiting for broker " + id + " to start"));
+    return !stopped.isEmpty()
+        && System.nanoTime() - allBrokersLastSeenNanos < BROKER_TIMEOUT.toNanos();
+  }
+
+  /** Reports the outcome once nothing more can move, and unregisters empty removed brokers. */
+  private Progress finish(Admin admin, Layout layout, Plan plan, Set<Integer> stopped)
+      throws ExecutionException, InterruptedException {
+    Set<Integer> withReplicas = layout.replicaCounts().keySet();
+    boolean isWaiting = plan.has(Effect.WAIT);
+    for (int id : goals.added()) {
+      if (stopped.contains(id) && !withReplicas.contains(id)) {
+        log.once("waiting for broker " + id + " to start");
+        isWaiting = true;
+      }
+    }
+    for (int id : goals.draining()) {
+      if (!withReplicas.contains(id)) {
+        log.once("broker " + id + " is empty");
+      }
+    }
+    for (int id : goals.removed()) {
+      if (layout.brokers().contains(id)) {
+        log.once("waiting for removed broker " + id + " to stop");
+        isWaiting = true;
+      } else if (!withReplicas.contains(id)) {
+        unregister(admin, id);
+      }
+    }
+    messages(plan, Effect.NONE).forEach(log::once);
+    messages(plan, Effect.WAIT).forEach(log::once);
+    failures = messages(plan, Effect.FAIL);
+    if (!failures.isEmpty()) {
+      return Progress.BLOCKED;
+    }
+    return isWaiting ? Progress.BUSY : Progress.SETTLED;
+  }
+
+  private static List<String> messages(Plan plan, Effect effect) {
+    return plan.obstacles().entrySet().stream()
+        .filter(obstacle -> obstacle.getKey().effect() == effect)
+        .map(obstacle -> obstacle.getKey().message(obstacle.getValue()))
+        .collect(Collectors.toList());
+  }
+
+  /** Kafka 3.9 cannot list stopped brokers, so this tries without knowing the registration. */
+  private void unregister(Admin admin, int id) throws ExecutionException, InterruptedException {
+    try {
+      admin.unregisterBroker(id).all().get();
+      log.once("unregister broker " + id);
+    } catch (ExecutionException e) {
+      if (!(e.getCause() instanceof BrokerIdNotRegisteredException)) {
+        throw e;
+      }
+    }
+  }
+}

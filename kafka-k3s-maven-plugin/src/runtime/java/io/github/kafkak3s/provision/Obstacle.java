@@ -1,0 +1,61 @@
+package io.github.kafkak3s.provision;
+
+import java.util.List;
+import java.util.stream.Collectors;
+import org.apache.kafka.common.TopicPartition;
+
+/** A reason why a partition cannot get the replicas that it should have. */
+enum Obstacle {
+  NO_OTHER_BROKER(
+      Effect.NONE,
+      "Replicas of %s stay on a draining broker, because every other broker already has one. Add a"
+          + " broker or lower replicationFactor before you remove the draining broker."),
+  NO_LEADER(Effect.WAIT, "waiting for a leader of %s"),
+  NOT_IN_SYNC(Effect.WAIT, "waiting for the replicas of %s to be in sync"),
+  TOO_FEW_BROKERS(Effect.WAIT, "waiting for brokers: too few are available for the replicas of %s"),
+  NO_ROOM(
+      Effect.FAIL,
+      "No broker has room for a replica of %s. Enlarge the disks, add a broker, or lower the"
+          + " retention."),
+  NO_REPLACEMENT(
+      Effect.FAIL,
+      "Fewer brokers are left than there are replicas of %s. Revert the removal of the broker, or"
+          + " lower replicationFactor."),
+  ONLY_ON_REMOVED_BROKER(
+      Effect.FAIL,
+      "Only a removed broker has the records of %s. Keep its PVC, revert the removal, and wait"
+          + " until the broker is drained.");
+
+  /** How the mover reacts once it has made all other moves. */
+  enum Effect {
+    /** It logs the obstacle and is done. */
+    NONE,
+    /** It tries again, because the obstacle usually clears by itself. */
+    WAIT,
+    /** It fails, because the user has to act. */
+    FAIL
+  }
+
+  private static final int MAX_NAMED = 5;
+
+  private final Effect effect;
+  private final String message;
+
+  Obstacle(Effect effect, String message) {
+    this.effect = effect;
+    this.message = message;
+  }
+
+  Effect effect() {
+    return effect;
+  }
+
+  String message(List<TopicPartition> partitions) {
+    String names = partitions.stream()
+        .limit(MAX_NAMED)
+        .map(TopicPartition::toString)
+        .collect(Collectors.joining(", "));
+    int more = partitions.size() - MAX_NAMED;
+    return String.format(message, more > 0 ? names + " and " + more + " more" : names);
+  }
+}

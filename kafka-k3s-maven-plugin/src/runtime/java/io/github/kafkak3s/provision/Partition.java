@@ -1,0 +1,39 @@
+package io.github.kafkak3s.provision;
+
+import java.util.List;
+import org.apache.kafka.common.TopicPartition;
+
+/** The replicas of one partition, as a broker reported them. Immutable. */
+final class Partition {
+  private final TopicPartition id;
+  private final List<Integer> replicas;
+  private final List<Integer> inSync;
+  private final boolean hasLeader;
+
+  Partition(TopicPartition id, List<Integer> replicas, List<Integer> inSync, boolean hasLeader) {
+    this.id = id;
+    this.replicas = List.copyOf(replicas);
+    this.inSync = List.copyOf(inSync);
+    this.hasLeader = hasLeader;
+  }
+
+  TopicPartition id() {
+    return id;
+  }
+
+  /**
+   * Returns the broker ids, the preferred leader first. Replicas that a running reassignment is
+   * still adding are not included.
+   */
+  List<Integer> replicas() {
+    return replicas;
+  }
+
+  boolean isInSync(int broker) {
+    return inSync.contains(broker);
+  }
+
+  boolean hasLeader() {
+    return hasLeader;
+  }
+}

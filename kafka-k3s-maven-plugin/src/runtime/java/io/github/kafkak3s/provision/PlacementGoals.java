@@ -1,0 +1,97 @@
+package io.github.kafkak3s.provision;
+
+import io.github.kafkak3s.provision.DesiredState.Item;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.Map;
+import java.util.Set;
+import java.util.TreeSet;
+
+/**
+ * The part of the desired state that decides where replicas belong.
+ *
+ * <pre>
+ * topic orders replicas=3   raise the replication factor of a declared topic to 3
+ * replicate * replicas=3    the same for an undeclared topic; * matches all that have no line
+ * shrink orders             the declared replication factor may also be reached by removing replicas
+ * added 3                   broker 3 joined a running cluster and gets a share of the replicas
+ * drain 3                   move all replicas off broker 3
+ * removed 3                 broker 3 has left: replace its replicas, then unregister it
+ * throttle 52428800         bytes per second that each broker may receive for new replicas
+ * </pre>
+ */
+final class PlacementGoals {
+  /** Applies if the state has no {@code throttle} line; also the default of kafka.yaml. */
+  private static final long DEFAULT_THROTTLE = 50L << 20;
+
+  private static final String ALL_OTHER_TOPICS = "*";
+
+  private final Map<String, Integer> factors = new HashMap<>();
+  private final Set<String> shrinking = new HashSet<>();
+  private final Set<Integer> added;
+  private final Set<Integer> draining;
+  private final Set<Integer> removed;
+  private final long throttle;
+
+  PlacementGoals(DesiredState state) {
+    state.of("replicate").forEach(this::readFactor);
+    state.of("topic").forEach(this::readFactor);
+    state.of("shrink").forEach(topic -> shrinking.add(topic.name()));
+    added = brokerIds(state, "added");
+    draining = brokerIds(state, "drain");
+    removed = brokerIds(state, "removed");
+    throttle = state.of("throttle").stream()
+        .mapToLong(line -> Long.parseLong(line.name()))
+        .findFirst()
+        .orElse(DEFAULT_THROTTLE);
+  }
+
+  private void readFactor(Item topic) {
+    String factor = topic.isAbsent() ? "0" : topic.options().get("replicas");
+    if (factor != null) {
+      factors.put(topic.name(), Integer.valueOf(factor));
+    }
+  }
+
+  private static Set<Integer> brokerIds(DesiredState state, String kind) {
+    Set<Integer> ids = new TreeSet<>();
+    state.of(kind).forEach(line -> ids.add(Integer.valueOf(line.name())));
+    return ids;
+  }
+
+  /** Returns the number of replicas that a partition should have. */
+  int replicationFactor(Partition partition) {
+    String topic = partition.id().topic();
+    int declared = factors.getOrDefault(topic, factors.getOrDefault(ALL_OTHER_TOPICS, 0));
+    return declared > 0 && mayShrink(topic)
+        ? declared
+        : Math.max(declared, partition.replicas().size());
+  }
+
+  /** Returns whether a commit has lowered the replication factor of a topic. */
+  boolean mayShrink(String topic) {
+    return shrinking.contains(topic);
+  }
+
+  /** Returns whether a broker is draining or removed, and so must not receive replicas. */
+  boolean isLeaving(int broker) {
+    return draining.contains(broker) || removed.contains(broker);
+  }
+
+  Set<Integer> added() {
+    return added;
+  }
+
+  Set<Integer> draining() {
+    return draining;
+  }
+
+  Set<Integer> removed() {
+    return removed;
+  }
+
+  /** Returns the bytes per second that each broker may receive for new replicas. */
+  long throttle() {
+    return throttle;
+  }
+}

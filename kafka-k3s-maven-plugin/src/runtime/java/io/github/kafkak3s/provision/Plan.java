@@ -1,0 +1,102 @@
+package io.github.kafkak3s.provision;
+
+import java.util.ArrayList;
+import java.util.EnumMap;
+import java.util.HashMap;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.stream.Collectors;
+import org.apache.kafka.common.TopicPartition;
+
+/** A batch of reassignments, with the load and disk space that the brokers will have after it. */
+final class Plan {
+  /** Decides when a batch is large enough. */
+  interface Limit {
+    boolean isReached(int partitions, long bytes);
+  }
+
+  private final Disks disks;
+  private final Limit limit;
+  private final Map<Partition, List<Integer>> moves = new LinkedHashMap<>();
+  private final Map<Obstacle, List<TopicPartition>> obstacles = new EnumMap<>(Obstacle.class);
+  private final Map<Integer, Long> incomingBytes = new HashMap<>();
+  private final Load replicas = new Load();
+  private final Load leaders = new Load();
+  private long bytes;
+
+  Plan(Layout layout, Disks disks, Limit limit) {
+    this.disks = disks;
+    this.limit = limit;
+    layout.partitions().forEach(partition -> count(partition, 1));
+  }
+
+  private void count(Partition partition, int change) {
+    String topic = partition.id().topic();
+    List<Integer> brokers = replicasOf(partition);
+    brokers.forEach(broker -> replicas.add(topic, broker, change));
+    leaders.add(topic, brokers.get(0), change);
+  }
+
+  /** Returns the replicas that a partition will have after this batch. */
+  List<Integer> replicasOf(Partition partition) {
+    return moves.getOrDefault(partition, partition.replicas());
+  }
+
+  void assign(Partition partition, List<Integer> target) {
+    for (int broker : target) {
+      if (!replicasOf(partition).contains(broker)) {
+        incomingBytes.merge(broker, disks.size(partition), Long::sum);
+        bytes += disks.size(partition);
+      }
+    }
+    count(partition, -1);
+    if (target.equals(partition.replicas())) {
+      moves.remove(partition);
+    } else {
+      moves.put(partition, List.copyOf(target));
+    }
+    count(partition, 1);
+  }
+
+  void report(Obstacle obstacle, Partition partition) {
+    obstacles.computeIfAbsent(obstacle, key -> new ArrayList<>()).add(partition.id());
+  }
+
+  boolean fits(Partition partition, int broker) {
+    return disks.size(partition) <= disks.room(broker) - incomingBytes.getOrDefault(broker, 0L);
+  }
+
+  boolean isFull() {
+    return limit.isReached(moves.size(), bytes);
+  }
+
+  /** Returns the new replicas of each partition that changes. */
+  Map<Partition, List<Integer>> moves() {
+    return moves;
+  }
+
+  /** Returns the brokers that have to copy a partition. */
+  List<Integer> receiversOf(Partition partition) {
+    return replicasOf(partition).stream()
+        .filter(broker -> !partition.replicas().contains(broker))
+        .collect(Collectors.toList());
+  }
+
+  /** Returns the partitions that cannot move. The list is complete only if there are no moves. */
+  Map<Obstacle, List<TopicPartition>> obstacles() {
+    return obstacles;
+  }
+
+  boolean has(Obstacle.Effect effect) {
+    return obstacles.keySet().stream().anyMatch(obstacle -> obstacle.effect() == effect);
+  }
+
+  Load replicas() {
+    return replicas;
+  }
+
+  Load leaders() {
+    return leaders;
+  }
+}

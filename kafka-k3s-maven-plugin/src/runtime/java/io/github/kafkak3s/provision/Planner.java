@@ -1,0 +1,199 @@
+package io.github.kafkak3s.provision;
+
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Collectors;
+
+/**
+ * Plans the next batch of reassignments. It does no I/O, and equal input gives an equal plan.
+ *
+ * <p>Required moves come first: replicas leave draining and removed brokers, and partitions get
+ * their declared replication factor. When none is left, {@link Spreader} gives new brokers their
+ * share. No other partition changes, so manual placements are kept.
+ *
+ * <p>Kafka removes a replica only after its replacement is in sync, so a move never shrinks the
+ * ISR. A replication factor is lowered only while all remaining replicas are in sync.
+ */
+final class Planner {
+  private final Layout layout;
+  private final PlacementGoals goals;
+  private final Plan plan;
+
+  /** The running brokers that may receive replicas. */
+  private final List<Integer> available;
+
+  private Planner(Layout layout, PlacementGoals goals, Plan plan) {
+    this.layout = layout;
+    this.goals = goals;
+    this.plan = plan;
+    this.available = staying(new ArrayList<>(layout.brokers()));
+  }
+
+  /**
+   * Returns the next batch; it has no moves if nothing more can be done.
+   *
+   * @param underfilled the brokers that should receive their share of replicas and leaders
+   */
+  static Plan plan(
+      Layout layout,
+      Disks disks,
+      PlacementGoals goals,
+      Set<Integer> underfilled,
+      Plan.Limit limit) {
+    Plan plan = new Plan(layout, disks, limit);
+    Planner planner = new Planner(layout, goals, plan);
+    for (Partition partition : layout.partitions()) {
+      if (!plan.isFull()) {
+        planner.planRequiredMove(partition);
+      }
+    }
+    if (plan.moves().isEmpty() && !underfilled.isEmpty() && planner.checkAllInSync()) {
+      new Spreader(layout, plan, planner.available, underfilled).spread();
+    }
+    return plan;
+  }
+
+  private void planRequiredMove(Partition partition) {
+    List<Integer> current = partition.replicas();
+    int factor = goals.replicationFactor(partition);
+    if (factor > current.size() && factor > available.size()) {
+      plan.report(Obstacle.TOO_FEW_BROKERS, partition);
+      factor = current.size();
+    }
+    List<Integer> target = staying(current);
+    if (target.size() == current.size() && factor == current.size()) {
+      return;
+    }
+    if (!partition.hasLeader()) {
+      boolean isLost = goals.removed().containsAll(current)
+          || goals.removed().stream().anyMatch(partition::isInSync);
+      plan.report(isLost ? Obstacle.ONLY_ON_REMOVED_BROKER : Obstacle.NO_LEADER, partition);
+      return;
+    }
+    boolean areAllInSync = target.stream().allMatch(partition::isInSync);
+    removeSurplus(partition, target, factor);
+    boolean isOutOfRoom = !addReplicas(partition, target, factor);
+    List<Integer> stuck = keepLeavingReplicas(partition, target, factor);
+    if (factor < current.size()
+        && !(areAllInSync && stuck.stream().allMatch(partition::isInSync))) {
+      plan.report(Obstacle.NOT_IN_SYNC, partition);
+      return;
+    }
+    if (isOutOfRoom) {
+      plan.report(Obstacle.NO_ROOM, partition);
+    } else if (!stuck.isEmpty()) {
+      boolean isRemoved = !Collections.disjoint(stuck, goals.removed());
+      plan.report(isRemoved ? Obstacle.NO_REPLACEMENT : Obstacle.NO_OTHER_BROKER, partition);
+    }
+    if (!target.contains(current.get(0))
+        || goals.isLeaving(current.get(0))
+        || target.size() > current.size()) {
+      choosePreferredLeader(partition, target);
+    }
+    plan.assign(partition, target);
+  }
+
+  private List<Integer> staying(List<Integer> brokers) {
+    return brokers.stream()
+        .filter(broker -> !goals.isLeaving(broker))
+        .collect(Collectors.toCollection(ArrayList::new));
+  }
+
+  /**
+   * Removes staying replicas beyond the factor. If leaving replicas take a rack with them, it also
+   * makes way for a copy in another rack, rather than keeping two replicas in one.
+   */
+  private void removeSurplus(Partition partition, List<Integer> target, int factor) {
+    int leaving = partition.replicas().size() - target.size();
+    while (target.size() > factor || (target.size() + leaving > factor && canGainRack(target))) {
+      target.remove(mostDispensable(partition, target));
+    }
+  }
+
+  private boolean canGainRack(List<Integer> replicas) {
+    return replicas.stream().anyMatch(broker -> layout.sharesRack(broker, replicas))
+        && available.stream()
+            .anyMatch(broker -> !replicas.contains(broker) && !layout.sharesRack(broker, replicas));
+  }
+
+  /** Prefers a replica that shares its rack, then a follower, then the most loaded broker. */
+  private Integer mostDispensable(Partition partition, List<Integer> replicas) {
+    return Collections.max(
+        replicas,
+        Comparator.comparing((Integer broker) -> layout.sharesRack(broker, replicas))
+            .thenComparing(broker -> !broker.equals(partition.replicas().get(0)))
+            .thenComparing(plan.replicas().order(partition.id().topic())));
+  }
+
+  /**
+   * Adds the least loaded brokers until the factor is reached or no broker is left. While an unused
+   * rack exists, only its brokers qualify: a full disk must not cost rack diversity.
+   *
+   * @return false if a qualifying broker exists, but none has room
+   */
+  private boolean addReplicas(Partition partition, List<Integer> target, int factor) {
+    while (target.size() < factor && !target.containsAll(available)) {
+      List<Integer> candidates = new ArrayList<>(available);
+      candidates.removeAll(target);
+      if (!candidates.stream().allMatch(broker -> layout.sharesRack(broker, target))) {
+        candidates.removeIf(broker -> layout.sharesRack(broker, target));
+      }
+      Optional<Integer> next = candidates.stream()
+          .filter(broker -> plan.fits(partition, broker))
+          .min(plan.replicas().order(partition.id().topic()));
+      if (next.isEmpty()) {
+        return false;
+      }
+      target.add(next.get());
+    }
+    return true;
+  }
+
+  /** Adds the replicas on leaving brokers that have no replacement to the target; returns them. */
+  private List<Integer> keepLeavingReplicas(Partition partition, List<Integer> target, int factor) {
+    List<Integer> leaving = new ArrayList<>(partition.replicas());
+    leaving.removeIf(broker -> !goals.isLeaving(broker));
+    boolean keepsAll = target.size() + leaving.size() <= factor;
+    List<Integer> kept = new ArrayList<>();
+    while (target.size() < factor && !leaving.isEmpty()) {
+      // If all stay, so does their order: a reassignment would change nothing of value.
+      Integer best = keepsAll
+          ? leaving.get(0)
+          : Collections.min(
+              leaving,
+              Comparator.comparing((Integer broker) -> !partition.isInSync(broker))
+                  .thenComparing(broker -> layout.sharesRack(broker, target)));
+      leaving.remove(best);
+      kept.add(best);
+      target.add(best);
+    }
+    return kept;
+  }
+
+  /** Puts the staying broker first that is the preferred leader of the fewest other partitions. */
+  private void choosePreferredLeader(Partition partition, List<Integer> target) {
+    int current = partition.replicas().get(0);
+    Optional<Integer> best = staying(target).stream()
+        .min(Comparator.comparingInt(
+            broker -> plan.leaders().total(broker) - (broker == current ? 1 : 0)));
+    if (best.isPresent()) {
+      target.remove(best.get());
+      target.add(0, best.get());
+    }
+  }
+
+  /** Spreading is optional, so it must not compete with replicas that are catching up. */
+  private boolean checkAllInSync() {
+    for (Partition partition : layout.partitions()) {
+      if (!staying(partition.replicas()).stream()
+          .allMatch(broker -> partition.isInSync(broker) && available.contains(broker))) {
+        plan.report(Obstacle.NOT_IN_SYNC, partition);
+      }
+    }
+    return !plan.obstacles().containsKey(Obstacle.NOT_IN_SYNC);
+  }
+}

@@ -1,0 +1,95 @@
+package io.github.kafkak3s.provision;
+
+import java.util.Collections;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.ExecutionException;
+import org.apache.kafka.clients.admin.Admin;
+import org.apache.kafka.clients.admin.AlterPartitionReassignmentsOptions;
+import org.apache.kafka.clients.admin.NewPartitionReassignment;
+import org.apache.kafka.clients.admin.PartitionReassignment;
+import org.apache.kafka.common.ElectionType;
+import org.apache.kafka.common.TopicPartition;
+
+/** Starts and cancels partition reassignments. */
+final class Reassignments {
+  private final Log log;
+
+  /** The partitions whose preferred leader changes with the current batch. */
+  private final Set<TopicPartition> awaitingElection = new HashSet<>();
+
+  Reassignments(Log log) {
+    this.log = log;
+  }
+
+  void start(Admin admin, Plan plan, Disks disks) throws ExecutionException, InterruptedException {
+    Map<TopicPartition, Optional<NewPartitionReassignment>> request = new HashMap<>();
+    plan.moves().forEach((partition, target) -> {
+      request.put(partition.id(), Optional.of(new NewPartitionReassignment(target)));
+      if (!target.get(0).equals(partition.replicas().get(0))) {
+        awaitingElection.add(partition.id());
+      }
+    });
+    boolean changesFactor = plan.moves().entrySet().stream()
+        .anyMatch(move -> move.getKey().replicas().size() != move.getValue().size());
+    admin.alterPartitionReassignments(request, options(changesFactor)).all().get();
+    plan.moves().forEach((partition, target) -> {
+      long bytes = disks.size(partition) * plan.receiversOf(partition).size();
+      log.line("move " + partition.id() + " from " + partition.replicas() + " to " + target + ": "
+          + bytes + " bytes");
+    });
+  }
+
+  /** Since Kafka 4.1 the controller can reject a move that stale metadata has made too large. */
+  private static AlterPartitionReassignmentsOptions options(boolean changesFactor) {
+    AlterPartitionReassignmentsOptions options = new AlterPartitionReassignmentsOptions();
+    try {
+      return (AlterPartitionReassignmentsOptions) AlterPartitionReassignmentsOptions.class
+          .getMethod("allowReplicationFactorChange", boolean.class)
+          .invoke(options, changesFactor);
+    } catch (ReflectiveOperationException olderClient) {
+      return options;
+    }
+  }
+
+  /**
+   * Cancels the copies that a later commit has made pointless: those to a leaving broker, and those
+   * that take a replica from a broker whose drain was reverted.
+   */
+  void cancelObsolete(Admin admin, Layout layout, PlacementGoals goals, Set<Integer> underfilled)
+      throws ExecutionException, InterruptedException {
+    for (Partition partition : layout.partitions()) {
+      PartitionReassignment running = layout.reassignments().get(partition.id());
+      // Without an original replica in sync, cancelling would need an unclean leader election.
+      if (running == null || partition.replicas().stream().noneMatch(partition::isInSync)) {
+        continue;
+      }
+      List<Integer> adding = running.addingReplicas();
+      boolean isReverted = adding.size() == running.removingReplicas().size()
+          && underfilled.containsAll(running.removingReplicas())
+          && Collections.disjoint(adding, underfilled);
+      if (isReverted || adding.stream().anyMatch(goals::isLeaving)) {
+        admin
+            .alterPartitionReassignments(Map.of(partition.id(), Optional.empty()))
+            .all()
+            .get();
+        log.line("cancel the copy of " + partition.id() + " to " + adding);
+      }
+    }
+  }
+
+  /** Elects the new preferred leaders now. If that fails, Kafka does it within five minutes. */
+  void electLeaders(Admin admin) throws ExecutionException, InterruptedException {
+    if (!awaitingElection.isEmpty()) {
+      admin
+          .electLeaders(ElectionType.PREFERRED, Set.copyOf(awaitingElection))
+          .partitions()
+          .get();
+      awaitingElection.clear();
+    }
+  }
+}

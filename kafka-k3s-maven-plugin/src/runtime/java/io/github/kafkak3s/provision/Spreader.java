@@ -1,0 +1,146 @@
+package io.github.kafkak3s.provision;
+
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.Comparator;
+import java.util.Iterator;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+
+/**
+ * Gives underfilled brokers their share: first of the replicas, then of the preferred leaders.
+ *
+ * <p>It balances counts, not bytes. Partitions of one topic tend to have similar sizes, so each
+ * topic is balanced first; the totals decide who gets the remainders. Every step either makes a
+ * topic more even, or leaves it as even and makes the totals more even, so spreading terminates.
+ */
+final class Spreader {
+  /** Changes one partition in the plan if that is allowed, and returns whether it did. */
+  private interface Transfer {
+    boolean tryOn(Partition partition, int from, int to);
+  }
+
+  /** Two brokers, and the partitions of one topic that have not been tried for them. */
+  private static final class Route {
+    private final int from;
+    private final int to;
+    private final Iterator<Partition> untried;
+
+    private Route(int from, int to, List<Partition> partitions) {
+      this.from = from;
+      this.to = to;
+      this.untried = partitions.iterator();
+    }
+  }
+
+  private final Layout layout;
+  private final Plan plan;
+  private final List<Integer> brokers;
+  private final Set<Integer> underfilled;
+  private final Map<String, List<Partition>> topics = new LinkedHashMap<>();
+
+  /**
+   * Creates a spreader that adds its moves to a plan.
+   *
+   * @param brokers the running brokers that are not leaving
+   */
+  Spreader(Layout layout, Plan plan, List<Integer> brokers, Set<Integer> underfilled) {
+    this.layout = layout;
+    this.plan = plan;
+    this.brokers = brokers;
+    this.underfilled = underfilled;
+    for (Partition partition : layout.partitions()) {
+      topics.computeIfAbsent(partition.id().topic(), name -> new ArrayList<>()).add(partition);
+    }
+  }
+
+  void spread() {
+    balance(plan.replicas(), this::moveReplica, false);
+    // Moving a replica may move a preferred leader, so leaders come last. Reordering copies
+    // nothing,
+    // so an underfilled broker may also hand back a surplus.
+    if (plan.moves().isEmpty()) {
+      balance(plan.leaders(), this::moveLeader, true);
+    }
+  }
+
+  private void balance(Load load, Transfer transfer, boolean inBothDirections) {
+    for (boolean withRemainders : List.of(false, true)) {
+      for (String topic : topics.keySet()) {
+        if (!plan.isFull()) {
+          balanceTopic(topic, load, transfer, routes(topic, inBothDirections), withRemainders);
+        }
+      }
+    }
+  }
+
+  private List<Route> routes(String topic, boolean inBothDirections) {
+    List<Route> routes = new ArrayList<>();
+    for (int from : brokers) {
+      for (int to : brokers) {
+        if (underfilled.contains(to) || (inBothDirections && underfilled.contains(from))) {
+          routes.add(new Route(from, to, topics.get(topic)));
+        }
+      }
+    }
+    return routes;
+  }
+
+  /** Repeatedly transfers one partition between the two brokers whose loads differ most. */
+  private void balanceTopic(
+      String topic, Load load, Transfer transfer, List<Route> routes, boolean withRemainders) {
+    Comparator<Route> byGap = Comparator.<Route>comparingInt(route -> gap(load, topic, route))
+        .thenComparingInt(route -> totalGap(load, route));
+    while (!plan.isFull()) {
+      Optional<Route> widest = routes.stream()
+          .filter(route -> route.untried.hasNext())
+          .filter(route -> gap(load, topic, route) > 1
+              || (withRemainders && gap(load, topic, route) == 1 && totalGap(load, route) > 1))
+          .max(byGap);
+      if (widest.isEmpty()) {
+        return;
+      }
+      Route route = widest.get();
+      boolean isTransferred = false;
+      while (!isTransferred && route.untried.hasNext()) {
+        isTransferred = transfer.tryOn(route.untried.next(), route.from, route.to);
+      }
+    }
+  }
+
+  private static int gap(Load load, String topic, Route route) {
+    return load.of(topic, route.from) - load.of(topic, route.to);
+  }
+
+  private static int totalGap(Load load, Route route) {
+    return load.total(route.from) - load.total(route.to);
+  }
+
+  private boolean moveReplica(Partition partition, int from, int to) {
+    List<Integer> before = plan.replicasOf(partition);
+    if (!before.contains(from) || before.contains(to) || !plan.fits(partition, to)) {
+      return false;
+    }
+    List<Integer> after = new ArrayList<>(before);
+    after.set(after.indexOf(from), to);
+    if (layout.sharesRack(to, after) && !layout.sharesRack(from, before)) {
+      return false;
+    }
+    plan.assign(partition, after);
+    return true;
+  }
+
+  private boolean moveLeader(Partition partition, int from, int to) {
+    List<Integer> before = plan.replicasOf(partition);
+    if (before.get(0) != from || !before.contains(to)) {
+      return false;
+    }
+    List<Integer> after = new ArrayList<>(before);
+    Collections.swap(after, 0, after.indexOf(to));
+    plan.assign(partition, after);
+    return true;
+  }
+}

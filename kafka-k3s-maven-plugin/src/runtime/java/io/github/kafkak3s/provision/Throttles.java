@@ -1,0 +1,122 @@
+package io.github.kafkak3s.provision;
+
+import java.util.ArrayList;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.concurrent.ExecutionException;
+import java.util.stream.Collectors;
+import org.apache.kafka.common.config.ConfigResource;
+
+/**
+ * Limits the rate at which brokers copy new replicas (KIP-73). Only the new replicas are throttled,
+ * so a restarted broker catches up at full speed.
+ *
+ * <p>The mover sets only the follower side, while {@code kafka-reassign-partitions} also sets the
+ * leader side. A restarted mover recognizes its own throttles by that difference.
+ */
+final class Throttles {
+  private static final String RATE = "follower.replication.throttled.rate";
+  private static final String REPLICAS = "follower.replication.throttled.replicas";
+  private static final String LEADER_RATE = "leader.replication.throttled.rate";
+  private static final String LEADER_REPLICAS = "leader.replication.throttled.replicas";
+
+  private final String rate;
+
+  /** Topics whose throttled replicas are declared in kafka.yaml, and so are never changed. */
+  private final Set<String> declaredTopics;
+
+  private final Set<ConfigResource> brokers = new HashSet<>();
+  private final Set<ConfigResource> topics = new HashSet<>();
+
+  Throttles(long bytesPerSecond, DesiredState state) {
+    this.rate = Long.toString(bytesPerSecond);
+    this.declaredTopics = state.of("topic").stream()
+        .filter(topic -> topic.options().containsKey(REPLICAS))
+        .map(DesiredState.Item::name)
+        .collect(Collectors.toSet());
+  }
+
+  /** Takes over the throttles that an interrupted mover has left, and applies today's rate. */
+  void adopt(
+      DynamicConfigs configs, Layout layout, Map<ConfigResource, Map<String, String>> ofBrokers)
+      throws ExecutionException, InterruptedException {
+    for (Map.Entry<ConfigResource, Map<String, String>> broker : ofBrokers.entrySet()) {
+      Map<String, String> overrides = broker.getValue();
+      if (overrides.containsKey(RATE)
+          && !overrides.containsKey(LEADER_RATE)
+          && !brokers.contains(broker.getKey())) {
+        if (brokers.isEmpty()) {
+          adoptTopics(configs, layout);
+        }
+        configs.set(broker.getKey(), RATE, rate);
+        brokers.add(broker.getKey());
+      }
+    }
+  }
+
+  private void adoptTopics(DynamicConfigs configs, Layout layout)
+      throws ExecutionException, InterruptedException {
+    Set<ConfigResource> all = layout.partitions().stream()
+        .map(partition -> partition.id().topic())
+        .filter(topic -> !declaredTopics.contains(topic))
+        .map(DynamicConfigs::topic)
+        .collect(Collectors.toSet());
+    configs.overrides(all).forEach((topic, overrides) -> {
+      if (overrides.containsKey(REPLICAS) && !overrides.containsKey(LEADER_REPLICAS)) {
+        topics.add(topic);
+      }
+    });
+  }
+
+  /** Returns whether the mover has throttles in place, which means that it is in a move. */
+  boolean areSet() {
+    return !brokers.isEmpty();
+  }
+
+  /** Throttles the copies of a batch instead of those of the previous batch. */
+  void set(DynamicConfigs configs, Plan plan) throws ExecutionException, InterruptedException {
+    removeFromTopics(configs);
+    Map<String, List<String>> copies = new TreeMap<>();
+    for (Partition partition : plan.moves().keySet()) {
+      for (int id : plan.receiversOf(partition)) {
+        copies
+            .computeIfAbsent(partition.id().topic(), topic -> new ArrayList<>())
+            .add(partition.id().partition() + ":" + id);
+        // The rate is set first and removed last, so that adopt() finds every leftover.
+        if (!brokers.contains(DynamicConfigs.broker(id))) {
+          configs.set(DynamicConfigs.broker(id), RATE, rate);
+          brokers.add(DynamicConfigs.broker(id));
+        }
+      }
+    }
+    copies.keySet().removeAll(declaredTopics);
+    for (Map.Entry<String, List<String>> topic : copies.entrySet()) {
+      ConfigResource resource = DynamicConfigs.topic(topic.getKey());
+      topics.add(resource);
+      configs.set(resource, REPLICAS, String.join(",", topic.getValue()));
+    }
+  }
+
+  /** Removes the throttles. A stopped broker keeps its rate, which alone has no effect. */
+  void remove(DynamicConfigs configs, Set<Integer> running)
+      throws ExecutionException, InterruptedException {
+    removeFromTopics(configs);
+    for (int id : running) {
+      if (brokers.contains(DynamicConfigs.broker(id))) {
+        configs.delete(DynamicConfigs.broker(id), RATE);
+      }
+    }
+    brokers.clear();
+  }
+
+  private void removeFromTopics(DynamicConfigs configs)
+      throws ExecutionException, InterruptedException {
+    for (ConfigResource topic : topics) {
+      configs.delete(topic, REPLICAS);
+    }
+    topics.clear();
+  }
+}

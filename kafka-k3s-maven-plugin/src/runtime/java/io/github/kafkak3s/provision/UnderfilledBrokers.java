@@ -1,0 +1,75 @@
+package io.github.kafkak3s.provision;
+
+import java.util.HashSet;
+import java.util.Map;
+import java.util.Set;
+import java.util.TreeSet;
+import java.util.concurrent.ExecutionException;
+import org.apache.kafka.common.config.ConfigResource;
+
+/**
+ * Tracks the brokers that still have to receive their share of the replicas.
+ *
+ * <p>The desired state cannot say this: {@code added} lines remain after the move, and {@code git
+ * revert} leaves no trace of a {@code drain}. So a broker is marked in Kafka itself when it is
+ * added or drained, and the mark is removed once it has its share. The mark is a broker config
+ * override that repeats Kafka's default, and so has no effect.
+ */
+final class UnderfilledBrokers {
+  private static final String MARK = "replica.alter.log.dirs.io.max.bytes.per.second";
+  private static final String UNLIMITED = Long.toString(Long.MAX_VALUE);
+
+  private final PlacementGoals goals;
+  private final Set<Integer> seen = new HashSet<>();
+  private final Set<Integer> underfilled = new TreeSet<>();
+
+  UnderfilledBrokers(PlacementGoals goals) {
+    this.goals = goals;
+  }
+
+  /** Reads, and if necessary sets, the mark of each running broker that was not seen before. */
+  void update(
+      DynamicConfigs configs, Layout layout, Map<ConfigResource, Map<String, String>> ofBrokers)
+      throws ExecutionException, InterruptedException {
+    for (int id : layout.brokers()) {
+      if (seen.contains(id)) {
+        continue;
+      }
+      String value = ofBrokers.get(DynamicConfigs.broker(id)).get(MARK);
+      boolean needsShare = goals.draining().contains(id)
+          || (goals.added().contains(id) && isNearlyEmpty(id, layout));
+      if (needsShare && value == null) {
+        configs.set(DynamicConfigs.broker(id), MARK, UNLIMITED);
+      }
+      if ((needsShare || UNLIMITED.equals(value)) && !goals.isLeaving(id)) {
+        underfilled.add(id);
+      }
+      seen.add(id);
+    }
+  }
+
+  /** An added broker with at least half of the average has received its share in an earlier run. */
+  private boolean isNearlyEmpty(int id, Layout layout) {
+    Map<Integer, Integer> counts = layout.replicaCounts();
+    long total = counts.values().stream().mapToLong(Integer::longValue).sum();
+    return 2L * counts.getOrDefault(id, 0) * layout.brokers().size() < total;
+  }
+
+  Set<Integer> ids() {
+    return underfilled;
+  }
+
+  /** Removes the marks of the running brokers, which now have their share. */
+  void clear(DynamicConfigs configs, Map<ConfigResource, Map<String, String>> ofBrokers)
+      throws ExecutionException, InterruptedException {
+    for (int id : underfilled) {
+      ConfigResource broker = DynamicConfigs.broker(id);
+      // A limit that the user has set is not a mark.
+      if (ofBrokers.containsKey(broker)
+          && ofBrokers.get(broker).getOrDefault(MARK, UNLIMITED).equals(UNLIMITED)) {
+        configs.delete(broker, MARK);
+      }
+    }
+    underfilled.clear();
+  }
+}
