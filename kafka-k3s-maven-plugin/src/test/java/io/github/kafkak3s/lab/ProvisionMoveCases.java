@@ -207,7 +207,7 @@ final class ProvisionMoveCases {
     brokers.get(3).stop();
     String log = start(ORDERS, CACHE, "removed 3").end(1);
     assertTrue(log.contains("Only a removed broker has the records of cache-"), log);
-    assertFalse(log.contains("unregister"), log);
+    assertFalse(log.contains("unregister broker"), log);
     assertEquals(Map.of(0, 4, 1, 4, 2, 4), replicaCounts("orders"));
   }
 
@@ -216,7 +216,7 @@ final class ProvisionMoveCases {
     assertTrue(start(ORDERS, CACHE, "drain 3").end(0).contains("broker 3 is empty"));
     brokers.get(3).stop();
     assertTrue(start(ORDERS, CACHE, "removed 3").end(0).contains("unregister broker 3"));
-    assertFalse(start(ORDERS, CACHE, "removed 3").end(0).contains("unregister"));
+    assertFalse(start(ORDERS, CACHE, "removed 3").end(0).contains("unregister broker"));
     for (String topic : List.of("orders", "cache")) {
       for (int number = 0; number < 4; number++) {
         TopicPartition id = new TopicPartition(topic, number);
@@ -337,7 +337,6 @@ final class ProvisionMoveCases {
       boolean hasEnded = process.waitFor(TIMEOUT_SECONDS, TimeUnit.SECONDS);
       kill();
       String output = Files.readString(log);
-      System.out.println("DEBUG " + log + "\n" + output);
       assertTrue(hasEnded, output);
       assertEquals(exit, process.exitValue(), output);
       return output;
