@@ -212,7 +212,7 @@ final class ProvisionMoveCases {
   }
 
   private void unregistersBroker() throws Exception {
-    brokers.get(3).serve();
+    brokers.get(3).startAndAwaitClientPort();
     assertTrue(start(ORDERS, CACHE, "drain 3").end(0).contains("broker 3 is empty"));
     brokers.get(3).stop();
     assertTrue(start(ORDERS, CACHE, "removed 3").end(0).contains("unregister broker 3"));
