@@ -3,7 +3,7 @@
          xmlns:xsi="http://www.w3.org/2001/XMLSchema-instance"
          xsi:schemaLocation="http://maven.apache.org/POM/4.0.0 http://maven.apache.org/xsd/maven-4.0.0.xsd">
   <modelVersion>4.0.0</modelVersion>
-  <!-- Without a parent: the jar can be installed by itself. -->
+  <!-- No parent POM, so that the jar can be installed on its own. -->
   <groupId>io.github.kafkak3s</groupId>
   <artifactId>kafka-k3s-maven-plugin</artifactId>
   <version>0.1.0-SNAPSHOT</version>
@@ -29,6 +29,9 @@
     <connection>scm:git:https://github.com/kafkak3s/kafka-k3s-maven-plugin.git</connection>
     <url>https://github.com/kafkak3s/kafka-k3s-maven-plugin</url>
   </scm>
+  <issueManagement>
+    <url>https://github.com/kafkak3s/kafka-k3s-maven-plugin/issues</url>
+  </issueManagement>
   <prerequisites>
     <maven>3.6.3</maven>
   </prerequisites>
@@ -41,9 +44,9 @@
     <maven.version>3.9.16</maven.version>
     <fabric8.version>8.0.0</fabric8.version>
     <skipTests>false</skipTests>
-    <!-- The invoker tests are tests too. -->
+    <!-- -DskipTests also skips the integration tests. -->
     <invoker.skip>${skipTests}</invoker.skip>
-    <!-- Tests with these tags run by the profile of the same name; "slow" has the builds under src/it that start brokers. -->
+    <!-- Tagged tests run in the profile of the same name. "slow" also runs the builds in src/it that start brokers. -->
     <tests.included/>
     <tests.excluded>slow,cluster</tests.excluded>
     <builds.included>*/pom.xml,init</builds.included>
@@ -69,7 +72,7 @@
       <version>3.15.2</version>
       <scope>provided</scope>
     </dependency>
-    <!-- In the order of use: a class is looked for jar by jar, and a jar that is not reached is not opened. -->
+    <!-- In order of use: the class loader opens jars in this order, and only when it needs them. -->
     <dependency>
       <groupId>org.yaml</groupId>
       <artifactId>snakeyaml</artifactId>
@@ -126,15 +129,15 @@
       <scope>test</scope>
     </dependency>
     <dependency>
-      <!-- Never on the plugin's class path. The oldest release: what is compiled against it runs in child processes
-           with the jars of each later one. -->
+      <!-- Never on the plugin's class path. This is the oldest supported release; code compiled against it runs
+           in pods and child processes with the jars of any later release. -->
       <groupId>org.apache.kafka</groupId>
       <artifactId>kafka-clients</artifactId>
       <version>3.9.2</version>
       <scope>provided</scope>
     </dependency>
     <dependency>
-      <!-- Kafka's own placement of replicas, which the proofs are compared with. -->
+      <!-- Kafka's replica placement, against which the failure analysis is tested. -->
       <groupId>org.apache.kafka</groupId>
       <artifactId>kafka-metadata</artifactId>
       <version>3.9.2</version>
@@ -204,7 +207,7 @@
             <compilerArgs>
               <arg>-Xlint:all,-processing,-classfile,-requires-automatic</arg>
               <arg>-Werror</arg>
-              <!-- A goal runs once in a cold JVM: linking each concatenation at run time costs more than it saves. -->
+              <!-- A goal runs once in a cold JVM, where linking each string concatenation costs more than it saves. -->
               <arg>-XDstringConcat=inline</arg>
             </compilerArgs>
           </configuration>
@@ -218,7 +221,7 @@
           <version>3.5.1</version>
           <configuration>
             <archive>
-              <!-- A goal loads some hundred classes once: unpacking them costs a tenth of that. -->
+              <!-- Decompression would add about 10% to class loading, which dominates a goal's run time. -->
               <compress>false</compress>
             </archive>
           </configuration>
@@ -268,7 +271,7 @@
         <directory>src/main/resources</directory>
       </resource>
       <resource>
-        <!-- The head of each page declares a rule; goal explain prints the rest. -->
+        <!-- The front matter of each page declares a rule. The explain goal prints the rest. -->
         <directory>../docs/rules</directory>
         <targetPath>io/github/kafkak3s/core/diagnostics/pages</targetPath>
         <includes>
@@ -360,19 +363,19 @@
       <plugin>
         <artifactId>maven-surefire-plugin</artifactId>
         <configuration>
-          <!-- A locale with letters and digits of its own: nothing may depend on it. -->
+          <!-- An unusual locale exposes code that depends on the default locale. -->
           <argLine>-XX:+UseSerialGC -Duser.language=tr -Duser.country=TR -Duser.extensions=u-nu-arab</argLine>
-          <!-- Brokers leave a processor idle while they wait. In this order they begin early. -->
+          <!-- Tests with brokers mostly wait. Alphabetical order starts them early, beside the other tests. -->
           <forkCount>2</forkCount>
           <runOrder>alphabetical</runOrder>
           <groups>${tests.included}</groups>
           <excludedGroups>${tests.excluded}</excludedGroups>
           <systemPropertyVariables>
-            <!-- What two test JVMs would both write has the number of each in its name. Alone it would be taken for a
-                 property of Maven. -->
+            <!-- A suffix for files that both test JVMs write. The hyphen stops Maven from resolving the
+                 placeholder as a property. -->
             <kafka-k3s.fork>-${surefire.forkNumber}</kafka-k3s.fork>
             <jqwik.database>target/jqwik-database-${surefire.forkNumber}</jqwik.database>
-            <!-- For the class paths of tools/lab, which tests resolve when they need them. -->
+            <!-- Tests use these to resolve the class paths of tools/lab on demand. -->
             <maven.home>${maven.home}</maven.home>
             <maven.repo.local>${settings.localRepository}</maven.repo.local>
           </systemPropertyVariables>
@@ -397,9 +400,9 @@
               <pomIncludes>${builds.included}</pomIncludes>
               <pomExcludes>${builds.excluded}</pomExcludes>
               <parallelThreads>2</parallelThreads>
-              <!-- Builds of seconds: half of their processor time would be the JVM compiling for later. -->
+              <!-- These builds take seconds, so the optimizing JIT compiler would only waste CPU time. -->
               <mavenOpts>-XX:TieredStopAtLevel=1</mavenOpts>
-              <!-- On a build server check would warn that these builds have no target branch. -->
+              <!-- In CI, the check goal would warn that these builds have no target branch. -->
               <environmentVariables>
                 <CI>false</CI>
               </environmentVariables>
@@ -429,7 +432,7 @@
 
   <profiles>
     <profile>
-      <!-- Bugs that the compiler does not see: mvn -Perrorprone test-compile -pl kafka-k3s-maven-plugin -->
+      <!-- Static analysis: mvn -Perrorprone test-compile -pl kafka-k3s-maven-plugin -->
       <id>errorprone</id>
       <properties>
         <errorprone.checks>-Xep:UnusedVariable:ERROR -Xep:UnusedMethod:ERROR -Xep:UnusedNestedClass:ERROR -Xep:InvalidParam:ERROR -Xep:RedundantControlFlow:ERROR -Xep:DefaultCharset:ERROR</errorprone.checks>
@@ -450,7 +453,7 @@
               <compilerArgs>
                 <arg>-XDcompilePolicy=simple</arg>
                 <arg>--should-stop=ifError=FLOW</arg>
-                <!-- Its errors, and those of its warnings that have found something here; the others are style. -->
+                <!-- All errors, plus the warnings that have found bugs in this project. -->
                 <arg>-Xplugin:ErrorProne -XepDisableAllWarnings ${errorprone.checks}</arg>
                 <arg>-J-XX:TieredStopAtLevel=1</arg>
                 <arg>-J--add-exports=jdk.compiler/com.sun.tools.javac.api=ALL-UNNAMED</arg>
@@ -470,7 +473,7 @@
       </build>
     </profile>
     <profile>
-      <!-- What takes minutes: brokers, killed processes, hostile inputs. Without what runs by default. -->
+      <!-- Only the slow tests: real brokers, killed processes and hostile inputs. -->
       <id>slow</id>
       <properties>
         <tests.included>slow</tests.included>
@@ -480,7 +483,7 @@
       </properties>
     </profile>
     <profile>
-      <!-- Drills on the Kubernetes cluster of KUBECONFIG, and nothing else: mvn -Pcluster verify -pl kafka-k3s-maven-plugin -->
+      <!-- Only the end-to-end tests, on the cluster of KUBECONFIG: mvn -Pcluster verify -pl kafka-k3s-maven-plugin -->
       <id>cluster</id>
       <properties>
         <tests.included>cluster</tests.included>
@@ -494,7 +497,7 @@
             <artifactId>maven-install-plugin</artifactId>
             <executions>
               <execution>
-                <!-- Drills call the goals as users do, by a Maven of their own. -->
+                <!-- The tests run the goals in a separate Maven process, as users do. -->
                 <id>for-drills</id>
                 <phase>pre-integration-test</phase>
                 <goals>
@@ -506,7 +509,7 @@
           <plugin>
             <artifactId>maven-surefire-plugin</artifactId>
             <configuration>
-              <!-- These JVMs only wait. -->
+              <!-- These JVMs mostly wait. -->
               <argLine>-XX:+UseSerialGC -XX:TieredStopAtLevel=1</argLine>
               <includes>
                 <include>**/*Drill.java</include>
@@ -528,13 +531,13 @@
       </build>
     </profile>
     <profile>
-      <!-- Inputs that follow the coverage; each class in its own JVM, for the fuzzer is one to a process. -->
+      <!-- Coverage-guided fuzzing. Each class gets its own JVM, because Jazzer runs once per process. -->
       <id>fuzz</id>
       <properties>
-        <!-- Of each kind. -->
+        <!-- Inputs per fuzz test. -->
         <kafka-k3s.fuzz.runs>200000</kafka-k3s.fuzz.runs>
         <kafka-k3s.fuzz.time>24h</kafka-k3s.fuzz.time>
-        <!-- 0 for a random one, which the fuzzer prints. -->
+        <!-- 0 selects a random seed, which the fuzzer prints. -->
         <kafka-k3s.fuzz.seed>1</kafka-k3s.fuzz.seed>
         <kafka-k3s.fuzz.classes>io.github.kafkak3s.core.**,io.github.kafkak3s.manifests.**,io.github.kafkak3s.compiler.**,io.github.kafkak3s.lint.**,io.github.kafkak3s.brokers.**</kafka-k3s.fuzz.classes>
       </properties>
@@ -545,7 +548,7 @@
           <version>0.30.0</version>
           <scope>test</scope>
           <exclusions>
-            <!-- Parts of an older JUnit. -->
+            <!-- Jazzer depends on an older JUnit platform. -->
             <exclusion>
               <groupId>org.junit.platform</groupId>
               <artifactId>*</artifactId>
@@ -589,12 +592,12 @@
               </environmentVariables>
               <systemPropertyVariables>
                 <jazzer.max_executions>${kafka-k3s.fuzz.runs}</jazzer.max_executions>
-                <!-- Inputs are choices, not texts: of what the code compares, they can take nothing. -->
+                <!-- Inputs are sequences of choices, not text, so tracing comparisons would not help. -->
                 <jazzer.trace>cov</jazzer.trace>
-                <!-- What is judged, not what makes the inputs. -->
+                <!-- Instrument the code under test, not the input generators. -->
                 <jazzer.instrument>${kafka-k3s.fuzz.classes}</jazzer.instrument>
-                <!-- Scripts hold regular expressions: matching one spends a budget that every script has.
-                     No input is a path, and with that hook the inputs depend on the directory. -->
+                <!-- Scripts may contain regular expressions, whose matching has a step limit. No input is a path,
+                     and the path hook would make the inputs depend on the working directory. -->
                 <jazzer.disabled_hooks>com.code_intelligence.jazzer.sanitizers.RegexInjection:com.code_intelligence.jazzer.sanitizers.RegexRoadblocks:com.code_intelligence.jazzer.sanitizers.FilePathTraversal</jazzer.disabled_hooks>
                 <!-- The command line of libFuzzer, after the name of the program. -->
                 <jazzer.internal.arg.0>fuzz</jazzer.internal.arg.0>
@@ -607,7 +610,7 @@
           <plugin>
             <artifactId>maven-invoker-plugin</artifactId>
             <configuration>
-              <!-- Neither brokers nor builds are asked. -->
+              <!-- Skip the integration tests. -->
               <skipInvocation>true</skipInvocation>
             </configuration>
           </plugin>
@@ -615,7 +618,7 @@
       </build>
     </profile>
     <profile>
-      <!-- What a publication needs beside the jars: mvn -Prelease verify -->
+      <!-- Adds the sources, Javadoc and signatures that Maven Central requires. See CONTRIBUTING.md. -->
       <id>release</id>
       <build>
         <plugins>
@@ -635,7 +638,7 @@
             <artifactId>maven-javadoc-plugin</artifactId>
             <version>3.12.0</version>
             <configuration>
-              <!-- A sentence that says it all needs no tags beside it. -->
+              <!-- Tags are optional where the description is enough. -->
               <doclint>all,-missing</doclint>
               <failOnWarnings>true</failOnWarnings>
               <detectJavaApiLink>false</detectJavaApiLink>
@@ -646,6 +649,22 @@
                 <id>javadoc</id>
                 <goals>
                   <goal>jar</goal>
+                </goals>
+              </execution>
+            </executions>
+          </plugin>
+          <plugin>
+            <!-- Signs in the verify phase, so "mvn -Prelease package" needs no key. -->
+            <artifactId>maven-gpg-plugin</artifactId>
+            <version>3.2.8</version>
+            <configuration>
+              <bestPractices>true</bestPractices>
+            </configuration>
+            <executions>
+              <execution>
+                <id>sign</id>
+                <goals>
+                  <goal>sign</goal>
                 </goals>
               </execution>
             </executions>
