@@ -48,6 +48,22 @@ class DocumentationLinksTest {
   }
 
   @Test
+  void pagesNamedInSourcesAndDocsExist() throws IOException {
+    List<Path> files = new ArrayList<>(markdownFiles());
+    for (Path file : filesUnder(ROOT.resolve("kafka-k3s-maven-plugin/src"))) {
+      Path sourceRoot = ROOT.relativize(file).getName(2);
+      if (Set.of("main", "runtime").contains(sourceRoot.toString())) {
+        files.add(file);
+      }
+    }
+    List<String> missing = new ArrayList<>();
+    for (Path file : files) {
+      missingPages(read(file)).forEach(page -> missing.add(ROOT.relativize(file) + ": " + page));
+    }
+    assertEquals(List.of(), missing);
+  }
+
+  @Test
   void detectsMissingFileAndMissingAnchor(@TempDir Path directory) throws IOException {
     Path page = Files.writeString(directory.resolve("page.md"), """
         # Use `--force`, or not?
