@@ -6,8 +6,8 @@ kind: KafkaCluster
 metadata: {name: queue, namespace: shop}
 # A script creates topics whose names are not known: from-compose/broker.yaml:54:11.
 spec:
-  # The cluster has an id of its own now: 5L6g3nShT-eMCtK--X86sw is the default of the image
-  # apache/kafka, so different clusters would share it (KK2111).
+  # The cluster gets a new id: 5L6g3nShT-eMCtK--X86sw is the default of the image apache/kafka, so
+  # different clusters would share it (KK2111).
   version: 4.1.0
   nodePools:
     queue:

@@ -6,8 +6,8 @@ kind: KafkaCluster
 # The manifests name no namespace; it is named like the cluster.
 metadata: {name: broker}
 spec:
-  # The cluster has an id of its own now: 5L6g3nShT-eMCtK--X86sw is the default of the image
-  # apache/kafka, so different clusters would share it (KK2111).
+  # The cluster gets a new id: 5L6g3nShT-eMCtK--X86sw is the default of the image apache/kafka, so
+  # different clusters would share it (KK2111).
   version: 3.9.1
   nodePools:
     broker:

@@ -13,8 +13,8 @@ spec:
   # KAFKA_LOG_RETENTION_HOURS), Secret sizes (the variable KAFKA_MESSAGE_MAX_BYTES), Secret users
   # (the variable KAFKA_LISTENER_NAME_CLIENT_PLAIN_SASL_JAAS_CONFIG). Add them (kubectl get -o yaml;
   # with Kustomize kubectl kustomize) and run init again, or write the options here.
-  # The manifests do not contain the files in /etc/events, which are on a volume. Write the options
-  # of Kafka that they have here.
+  # The manifests do not contain the files in /etc/events, which are on a volume. Copy their Kafka
+  # settings here.
   config:
     # Kafka's default, on which clients may rely.
     auto.create.topics.enable: true

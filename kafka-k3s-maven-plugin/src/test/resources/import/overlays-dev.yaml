@@ -5,8 +5,8 @@ apiVersion: kafka-k3s/v1
 kind: KafkaCluster
 metadata: {name: broker-dev, namespace: dev}
 spec:
-  # The cluster has an id of its own now: 5L6g3nShT-eMCtK--X86sw is the default of the image
-  # apache/kafka, so different clusters would share it (KK2111).
+  # The cluster gets a new id: 5L6g3nShT-eMCtK--X86sw is the default of the image apache/kafka, so
+  # different clusters would share it (KK2111).
   # Instead of the image apache/kafka: it names no release, so here is the newest one (KK9001).
   version: 4.4.0
   nodePools:

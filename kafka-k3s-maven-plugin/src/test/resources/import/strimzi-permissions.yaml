@@ -30,7 +30,7 @@ spec:
   # Keys are not copied: mvn kafka-k3s:secrets makes this Secret.
   tls: {secret: bus-tls}
   # Tokens are not carried over: the manifests do not say where the provider publishes its keys. To
-  # accept them, write oauth: {issuer: <their claim iss>, audience: <their claim aud>}.
+  # accept them, write oauth: {issuer: <iss claim>, audience: <aud claim>}.
   # Passwords are not copied. Clients have the permissions under users.
   authentication: scram-sha-512
   users:

@@ -5,8 +5,8 @@ apiVersion: kafka-k3s/v1
 kind: KafkaCluster
 metadata: {name: events, namespace: file}
 spec:
-  # The cluster has an id of its own now: 5L6g3nShT-eMCtK--X86sw is the default of the image
-  # apache/kafka, so different clusters would share it (KK2111).
+  # The cluster gets a new id: 5L6g3nShT-eMCtK--X86sw is the default of the image apache/kafka, so
+  # different clusters would share it (KK2111).
   version: 4.1.0
   nodePools:
     events:

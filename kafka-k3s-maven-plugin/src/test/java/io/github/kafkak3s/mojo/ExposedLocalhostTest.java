@@ -46,7 +46,7 @@ class ExposedLocalhostTest {
       int replicas, String type, String host, int port, String forwarded, @TempDir Path directory)
       throws IOException {
     assertEquals(
-        List.of("info KK5017 the listener LAPTOP is advertised as localhost: only clients of a"
+        List.of("info KK5017 the listener LAPTOP is advertised as localhost: only clients on a"
             + " computer that forwards " + forwarded + " can connect; for other computers, "
             + HELP),
         findings(directory, KAFKA.formatted(replicas, type, host, port)));

@@ -10,7 +10,7 @@ metadata:
     app.kubernetes.io/managed-by: kafka-k3s
     kafka-k3s/cluster: kafka
   annotations:
-    kafka-k3s/defaults: "7"
+    kafka-k3s/defaults: "8"
 spec:
   serviceName: kafka
   replicas: 3
@@ -186,8 +186,12 @@ spec:
           terminationMessagePolicy: FallbackToLogsOnError
       volumes:
         - name: config
-          configMap:
-            name: kafka-config
+          projected:
+            sources:
+              - configMap:
+                  name: kafka-config
+              - configMap:
+                  name: kafka-node-program
         - name: logs
           emptyDir:
             sizeLimit: 128Mi
