@@ -74,13 +74,6 @@ record CompileStep(
         module, file, isFileConfigured, outputDirectory, environment, committed.renewed());
   }
 
-  /** Returns a copy that uses the given log. */
-  CompileStep with(Log log) {
-    BuildModule other =
-        new BuildModule(log, module.session(), module.project(), module.execution());
-    return new CompileStep(other, file, isFileConfigured, outputDirectory, environment, committed);
-  }
-
   Log log() {
     return module.log();
   }

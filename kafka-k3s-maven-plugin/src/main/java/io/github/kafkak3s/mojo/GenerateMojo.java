@@ -11,7 +11,6 @@ import io.github.kafkak3s.lint.ListedRule;
 import io.github.kafkak3s.manifests.bundle.Comparison;
 import io.github.kafkak3s.manifests.bundle.WriteResult;
 import java.io.File;
-import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
@@ -58,17 +57,10 @@ public final class GenerateMojo extends AbstractClusterMojo {
     forEachKafkaYaml("generate", skipGenerate, outputDirectory, step -> {
       Set<String> accepted = accept == null ? Set.of() : accept;
       Parameters.checkNames("accept", accepted, TransitionRules.ids());
-      // Do not use the cached result when accepting changes, because that also reads Git history.
-      Optional<RepeatedCall> call = accepted.isEmpty()
-          ? RepeatedCall.of(step, List.of(skipLint), () -> "")
-          : Optional.empty();
-      if (call.isPresent() && call.get().print()) {
-        return;
-      }
-      CompileStep renewing = call.map(RepeatedCall::recording).orElse(step).withPluginUpdates();
+      CompileStep renewing = step.withPluginUpdates();
       Optional<Compilation> compilation = renewing.run("generate");
-      if (compilation.isPresent() && !write(renewing, compilation.get(), accepted)) {
-        call.ifPresent(RepeatedCall::remember);
+      if (compilation.isPresent()) {
+        write(renewing, compilation.get(), accepted);
       }
     });
   }
@@ -94,8 +86,7 @@ public final class GenerateMojo extends AbstractClusterMojo {
     }
   }
 
-  /** Returns whether anything was written or removed. */
-  private boolean write(CompileStep step, Compilation compiled, Set<String> accepted)
+  private void write(CompileStep step, Compilation compiled, Set<String> accepted)
       throws MojoFailureException {
     Findings transitions = new Findings();
     BundleChanges changes = step.compare(step.committed(), compiled, accepted, transitions);
@@ -120,7 +111,5 @@ public final class GenerateMojo extends AbstractClusterMojo {
     step.failOnErrors(findings);
     done.ifPresent(result -> new GenerateOutput(step, compilation, changes)
         .printWritten(comparison.orElseThrow(), result));
-    return done.filter(result -> result.written().isEmpty() && result.removed().isEmpty())
-        .isEmpty();
   }
 }

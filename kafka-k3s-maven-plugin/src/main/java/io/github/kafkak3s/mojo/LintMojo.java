@@ -4,9 +4,6 @@ import io.github.kafkak3s.compiler.Compilation;
 import io.github.kafkak3s.core.diagnostics.Findings;
 import io.github.kafkak3s.lint.report.ReportFormat;
 import java.io.File;
-import java.io.IOException;
-import java.nio.charset.StandardCharsets;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
@@ -100,45 +97,6 @@ public final class LintMojo extends AbstractLintMojo {
     if (fix) {
       new FixTask(step, options).run();
     }
-    Optional<RepeatedCall> call = cachedCall(step, options);
-    if (call.isPresent() && call.get().print()) {
-      return;
-    }
-    lint(call.map(RepeatedCall::recording).orElse(step), options);
-    call.ifPresent(RepeatedCall::remember);
-  }
-
-  /**
-   * Returns the cache entry for this run. Returns empty if the run edits files other than reports
-   * or prints GitHub annotations.
-   */
-  private Optional<RepeatedCall> cachedCall(CompileStep step, LintOptions options) {
-    if (fix || updateBaseline || "true".equals(System.getenv("GITHUB_ACTIONS"))) {
-      return Optional.empty();
-    }
-    try {
-      String known = options.baseline().isPresent()
-          ? Files.readString(options.baseline().get(), StandardCharsets.ISO_8859_1)
-          : "";
-      return RepeatedCall.of(step, List.of(options, known), () -> reportStamps(options));
-    } catch (IOException e) {
-      // The uncached lint run reports this error.
-      return Optional.empty();
-    }
-  }
-
-  /** Returns the sizes and modification times of the reports, to detect changes to them. */
-  private static String reportStamps(LintOptions options) {
-    StringBuilder text = new StringBuilder();
-    for (ReportFormat format : options.formats()) {
-      File report = options.reports().resolve(format.fileName()).toFile();
-      text.append(report.length()).append('@').append(report.lastModified()).append('\0');
-    }
-    return text.toString();
-  }
-
-  private static void lint(CompileStep step, LintOptions options)
-      throws MojoExecutionException, MojoFailureException {
     Findings findings = new Findings();
     Optional<Compilation> compilation = step.compile("lint", findings);
     if (compilation.isPresent()) {
