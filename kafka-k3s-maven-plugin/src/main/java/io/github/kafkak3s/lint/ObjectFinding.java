@@ -42,12 +42,6 @@ record ObjectFinding(
     this(finding, about, object, written, finding.place(), Optional.empty(), "");
   }
 
-  /** Written by hand because the generated record method is slow to bootstrap on its first call. */
-  @Override
-  public int hashCode() {
-    return finding.hashCode();
-  }
-
   /** Returns a copy that wraps a different finding. */
   ObjectFinding with(Finding other) {
     return new ObjectFinding(other, about, object, written, place, first, key);

@@ -36,12 +36,6 @@ public record User(
       this(false, operation, resource, pattern, "*");
     }
 
-    /** Overridden for speed: the generated record method is slow to bootstrap on its first call. */
-    @Override
-    public int hashCode() {
-      return (operation + resource + pattern + host).hashCode();
-    }
-
     /** Returns whether this is a deny rule or is limited to one host. */
     boolean isRestricted() {
       return isDenied || !host.equals("*");

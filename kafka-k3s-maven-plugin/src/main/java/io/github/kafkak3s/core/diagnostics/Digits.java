@@ -13,11 +13,6 @@ public final class Digits {
 
   /** Returns whether the text contains only ASCII digits; true for an empty string. */
   public static boolean only(String text) {
-    for (int i = 0; i < text.length(); i++) {
-      if (text.charAt(i) < '0' || text.charAt(i) > '9') {
-        return false;
-      }
-    }
-    return true;
+    return text.chars().allMatch(c -> c >= '0' && c <= '9');
   }
 }

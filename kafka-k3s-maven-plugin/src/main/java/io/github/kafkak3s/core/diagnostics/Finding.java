@@ -143,27 +143,6 @@ public record Finding(
         rule, severity, impact, place, message, consequence, help, related, cause, fix, other);
   }
 
-  @Override
-  public boolean equals(Object other) {
-    return other instanceof Finding finding
-        && place.equals(finding.place)
-        && message.equals(finding.message)
-        && rule.equals(finding.rule)
-        && severity == finding.severity
-        && impact == finding.impact
-        && consequence.equals(finding.consequence)
-        && help.equals(finding.help)
-        && related.equals(finding.related)
-        && cause.equals(finding.cause)
-        && fix.equals(finding.fix)
-        && identity.equals(finding.identity);
-  }
-
-  @Override
-  public int hashCode() {
-    return place.hashCode() * 31 + message.hashCode();
-  }
-
   /** Orders by file, line and column, so that a list reads in the order of the file. */
   @Override
   public int compareTo(Finding other) {

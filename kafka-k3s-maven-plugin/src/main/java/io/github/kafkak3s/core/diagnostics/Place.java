@@ -35,22 +35,6 @@ public record Place(String file, int line, int column, String pointer)
     return order == 0 ? pointer.compareTo(other.pointer) : order;
   }
 
-  // Hand-written for speed: generated record methods are slow to bootstrap, and locations are
-  // compared often.
-  @Override
-  public boolean equals(Object other) {
-    return other instanceof Place place
-        && line == place.line
-        && column == place.column
-        && pointer.equals(place.pointer)
-        && file.equals(place.file);
-  }
-
-  @Override
-  public int hashCode() {
-    return (file.hashCode() * 31 + line) * 31 + column;
-  }
-
   /** Returns {@code file:line:column}, or only the file for a whole-file location. */
   @Override
   public String toString() {

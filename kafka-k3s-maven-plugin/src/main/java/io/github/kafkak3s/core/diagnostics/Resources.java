@@ -6,7 +6,6 @@ import java.io.InputStream;
 import java.io.UncheckedIOException;
 import java.net.URISyntaxException;
 import java.nio.charset.StandardCharsets;
-import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
 import java.util.Map;
@@ -68,14 +67,7 @@ public final class Resources {
 
   /** Returns the lines of a resource, skipping {@code #} comments. */
   public static List<String> lines(Class<?> owner, String name) {
-    String text = text(owner, name);
-    List<String> lines = new ArrayList<>();
-    for (int from = 0, to; (to = text.indexOf('\n', from)) >= 0; from = to + 1) {
-      if (text.charAt(from) != '#') {
-        lines.add(text.substring(from, to));
-      }
-    }
-    return lines;
+    return text(owner, name).lines().filter(line -> !line.startsWith("#")).toList();
   }
 
   /** Returns the rows of a tab-separated resource. */

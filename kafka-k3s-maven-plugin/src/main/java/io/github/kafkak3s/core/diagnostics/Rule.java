@@ -20,6 +20,9 @@ public record Rule(
     Severity severity,
     String summary,
     List<String> oldSlugs) {
+  /**
+   * Two rules are equal if they have the same id, even if {@link #withSeverity} made one of them.
+   */
   @Override
   public boolean equals(Object other) {
     return other instanceof Rule rule && id.equals(rule.id);

@@ -1,5 +1,6 @@
 package io.github.kafkak3s.core.diagnostics;
 
+import io.github.kafkak3s.core.yaml.FrontMatter;
 import java.util.Collection;
 import java.util.Collections;
 import java.util.LinkedHashMap;
@@ -32,7 +33,6 @@ import java.util.TreeMap;
  */
 public final class RuleTable {
   private static final String PAGES = "pages/";
-  private static final String END_OF_HEAD = "\n---\n";
   private static final String RETIRED = "retired";
   private static final Map<String, Row> ROWS = readAll();
 
@@ -94,7 +94,7 @@ public final class RuleTable {
   /** Returns a rule's page without its front matter. */
   public static String page(Rule rule) {
     String text = Resources.text(RuleTable.class, PAGES + rule.page());
-    return text.substring(text.indexOf(END_OF_HEAD) + END_OF_HEAD.length());
+    return FrontMatter.of(rule.page(), text).body();
   }
 
   private static Map<String, Row> readAll() {
@@ -109,24 +109,13 @@ public final class RuleTable {
   }
 
   /**
-   * Parses a page's front matter. Only {@code key: value} lines and single quotes are supported,
-   * because a full YAML parser would take longer than running all rules.
+   * Parses a page's front matter.
    *
    * @throws IllegalArgumentException if the front matter is incomplete or invalid
    */
   static Row read(String file, String page) {
-    Map<String, String> head = new LinkedHashMap<>();
-    for (String line : page.substring(0, Math.max(0, page.indexOf(END_OF_HEAD))).split("\n")) {
-      int colon = line.indexOf(": ");
-      if (colon > 0) {
-        String value = line.substring(colon + 2);
-        head.put(
-            line.substring(0, colon),
-            value.startsWith("'")
-                ? value.substring(1, value.length() - 1).replace("''", "'")
-                : value.equals("true") ? "" : value);
-      }
-    }
+    Map<String, String> head = new LinkedHashMap<>(FrontMatter.of(file, page).values());
+    head.replaceAll((key, value) -> value.equals("true") ? "" : value);
     String summary = head.remove("summary");
     String severity = head.remove("severity");
     String impact = head.remove("impact");

@@ -6,8 +6,9 @@ import java.util.Optional;
 import java.util.function.Function;
 
 /**
- * Splits comma-separated lists like Kafka's {@code ConfigDef} ({@code COMMA_WITH_WHITESPACE}), but
- * without a regular expression for speed.
+ * Splits comma-separated lists like Kafka's {@code ConfigDef}. Kafka's regular expression
+ * ({@code COMMA_WITH_WHITESPACE}) is not used, because it takes quadratic time on a long run of
+ * spaces.
  */
 public final class CommaList {
   private CommaList() {}

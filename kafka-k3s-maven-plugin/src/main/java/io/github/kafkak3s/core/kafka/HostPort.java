@@ -4,8 +4,8 @@ import io.github.kafkak3s.core.diagnostics.Digits;
 import java.util.Optional;
 
 /**
- * A {@code host:port} or {@code [host]:port} pair, parsed like Kafka does but without a regular
- * expression for speed.
+ * A {@code host:port} or {@code [host]:port} pair, parsed like Kafka does. Kafka's regular
+ * expression is not used, because it takes quadratic time on a long value that does not match.
  *
  * @param before any text before the host and its bracket, without line breaks
  * @param host letters, digits and {@code -%._:}; may be empty

@@ -45,19 +45,6 @@ public record Voter(int id, String host, int port) {
     return address.isPresent() && address.get().hasPort();
   }
 
-  @Override
-  public boolean equals(Object other) {
-    return other instanceof Voter voter
-        && id == voter.id
-        && port == voter.port
-        && host.equals(voter.host);
-  }
-
-  @Override
-  public int hashCode() {
-    return (host.hashCode() * 31 + port) * 31 + id;
-  }
-
   /** Formats the entry in Kafka's syntax. */
   @Override
   public String toString() {

@@ -66,6 +66,7 @@ public final class ApiFields {
       return shape + " of " + fields.size() + " fields";
     }
 
+    /** Compares by identity, because Kubernetes types can be recursive. */
     @Override
     public boolean equals(Object other) {
       return this == other;

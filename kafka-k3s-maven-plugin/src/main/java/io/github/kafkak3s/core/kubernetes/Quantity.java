@@ -5,6 +5,8 @@ import java.math.BigInteger;
 import java.math.RoundingMode;
 import java.util.List;
 import java.util.Optional;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 
 /**
  * A Kubernetes resource quantity (k8s.io/apimachinery {@code resource.Quantity}): CPU in cores, or
@@ -25,6 +27,8 @@ public record Quantity(BigDecimal amount, Form form) implements Comparable<Quant
   }
 
   private static final int MAX_LENGTH = 40;
+  private static final Pattern NUMBER_AND_SUFFIX =
+      Pattern.compile("[+]?([0-9]+(?:[.][0-9]*)?|[.][0-9]+)(.*)");
   private static final List<String> BINARY = List.of("Ki", "Mi", "Gi", "Ti", "Pi", "Ei");
   private static final List<String> DECIMAL =
       List.of("n", "u", "m", "", "k", "M", "G", "T", "P", "E");
@@ -32,23 +36,14 @@ public record Quantity(BigDecimal amount, Form form) implements Comparable<Quant
 
   /**
    * Parses a non-negative quantity, {@code [+]digits[.digits][suffix]}; empty if Kubernetes would
-   * reject it. The parser is hand-written for speed.
+   * reject it.
    */
   public static Optional<Quantity> parse(String text) {
     if (text.length() > MAX_LENGTH) {
       return Optional.empty();
     }
-    int start = text.startsWith("+") ? 1 : 0;
-    int end = endOfDigits(text, start);
-    int digits = end - start;
-    if (end < text.length() && text.charAt(end) == '.') {
-      int point = end;
-      end = endOfDigits(text, point + 1);
-      digits += end - point - 1;
-    }
-    return digits == 0
-        ? Optional.empty()
-        : of(new BigDecimal(text.substring(start, end)), text.substring(end));
+    Matcher parts = NUMBER_AND_SUFFIX.matcher(text);
+    return parts.matches() ? of(new BigDecimal(parts.group(1)), parts.group(2)) : Optional.empty();
   }
 
   private static Optional<Quantity> of(BigDecimal number, String suffix) {
@@ -65,14 +60,6 @@ public record Quantity(BigDecimal amount, Form form) implements Comparable<Quant
     }
     int exponent = Integer.parseInt(suffix.substring(1));
     return Optional.of(new Quantity(number.scaleByPowerOfTen(exponent), Form.EXPONENT));
-  }
-
-  private static int endOfDigits(String text, int from) {
-    int end = from;
-    while (end < text.length() && text.charAt(end) >= '0' && text.charAt(end) <= '9') {
-      end++;
-    }
-    return end;
   }
 
   /** Parses a quantity that is known to be valid. */

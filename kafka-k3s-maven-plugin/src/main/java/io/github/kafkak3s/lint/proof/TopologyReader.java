@@ -23,18 +23,7 @@ final class TopologyReader {
   private final List<String> zones;
 
   /** The key of a group of equivalent nodes: all nodes in a zone, or a single named node. */
-  private record Group(String zone, String name) {
-    /** Written by hand because the first call of a generated equals or hashCode takes 30 ms. */
-    @Override
-    public boolean equals(Object other) {
-      return other instanceof Group group && group.zone.equals(zone) && group.name.equals(name);
-    }
-
-    @Override
-    public int hashCode() {
-      return zone.hashCode() * 31 + name.hashCode();
-    }
-  }
+  private record Group(String zone, String name) {}
 
   /**
    * Creates a reader.

@@ -22,17 +22,6 @@ public record PodIdentity(Workload workload, int index) {
   static final String NAME_LABEL = "statefulset.kubernetes.io/pod-name";
   private static final int FIRST_PODS = 16;
 
-  /** Written by hand because the generated record method is slow to bootstrap on its first call. */
-  @Override
-  public boolean equals(Object other) {
-    return other instanceof PodIdentity pod && pod.index == index && pod.workload.equals(workload);
-  }
-
-  @Override
-  public int hashCode() {
-    return workload.hashCode() * 31 + index;
-  }
-
   /**
    * Returns whether a file such as {@code kafka-57.properties} belongs to another pod with a high
    * ordinal. Files of the first few pods are excluded, because a script may hard-code their names

@@ -1,7 +1,5 @@
 package io.github.kafkak3s.manifests.shell;
 
-import java.util.Objects;
-
 /**
  * A shell variable.
  *
@@ -18,21 +16,6 @@ record ShellVariable(String value, Export export, boolean maybeUnset) {
 
   static final ShellVariable UNSET = new ShellVariable(null, Export.NO, false);
   static final ShellVariable MAYBE = new ShellVariable(ShellText.ANY, Export.MAYBE, true);
-
-  // Written by hand because the generated record methods take milliseconds to bootstrap in a cold
-  // JVM.
-  @Override
-  public boolean equals(Object other) {
-    return other instanceof ShellVariable variable
-        && Objects.equals(value, variable.value)
-        && export == variable.export
-        && maybeUnset == variable.maybeUnset;
-  }
-
-  @Override
-  public int hashCode() {
-    return Objects.hashCode(value);
-  }
 
   static ShellVariable of(String value) {
     return new ShellVariable(value, Export.NO, false);

@@ -43,6 +43,8 @@ class RuleTableTest {
     Map<String, String> faults = Map.of(
         "# KK9999 a\n",
         "KK9999-a.md needs a head with summary, severity and impact",
+        "---\nsummary: [x]\nseverity: error\nimpact: other\n---\n",
+        "KK9999-a.md has invalid front matter: expected a scalar",
         "---\nsummary: x\nseverity: fatal\nimpact: other\n---\n",
         "KK9999-a.md has \"fatal\", which is not a valid Severity",
         "---\nsummary: x\nseverity: error\nimpact: pain\n---\n",

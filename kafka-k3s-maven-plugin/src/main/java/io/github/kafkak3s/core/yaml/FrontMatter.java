@@ -1,0 +1,65 @@
+package io.github.kafkak3s.core.yaml;
+
+import java.util.LinkedHashMap;
+import java.util.Map;
+import org.yaml.snakeyaml.LoaderOptions;
+import org.yaml.snakeyaml.composer.Composer;
+import org.yaml.snakeyaml.error.YAMLException;
+import org.yaml.snakeyaml.nodes.MappingNode;
+import org.yaml.snakeyaml.nodes.Node;
+import org.yaml.snakeyaml.nodes.NodeTuple;
+import org.yaml.snakeyaml.nodes.ScalarNode;
+import org.yaml.snakeyaml.parser.ParserImpl;
+import org.yaml.snakeyaml.reader.StreamReader;
+import org.yaml.snakeyaml.resolver.Resolver;
+
+/**
+ * A Markdown page, split into its YAML front matter and its body. It does not use
+ * {@link YamlReader}, because that class reports errors under rules, which are declared in front
+ * matter.
+ *
+ * @param values the front matter, a map of scalars; empty if the page has none
+ * @param body the text after the front matter
+ */
+public record FrontMatter(Map<String, String> values, String body) {
+  private static final String END = "\n---\n";
+  private static final Resolver RESOLVER = new Resolver();
+
+  /**
+   * Splits a page.
+   *
+   * @param file the name of the page, for error messages
+   * @throws IllegalArgumentException if the front matter is not a YAML map of scalars
+   */
+  public static FrontMatter of(String file, String page) {
+    int end = page.indexOf(END);
+    if (end < 0) {
+      return new FrontMatter(Map.of(), page);
+    }
+    try {
+      return new FrontMatter(parse(page.substring(0, end)), page.substring(end + END.length()));
+    } catch (YAMLException e) {
+      throw new IllegalArgumentException(file + " has invalid front matter: " + e.getMessage(), e);
+    }
+  }
+
+  private static Map<String, String> parse(String yaml) {
+    LoaderOptions options = new LoaderOptions();
+    ParserImpl parser = new ParserImpl(new StreamReader(yaml), options);
+    if (!(new Composer(parser, RESOLVER, options).getSingleNode() instanceof MappingNode map)) {
+      throw new YAMLException("expected a map");
+    }
+    Map<String, String> values = new LinkedHashMap<>();
+    for (NodeTuple entry : map.getValue()) {
+      values.put(text(entry.getKeyNode()), text(entry.getValueNode()));
+    }
+    return values;
+  }
+
+  private static String text(Node node) {
+    if (node instanceof ScalarNode scalar) {
+      return scalar.getValue();
+    }
+    throw new YAMLException("expected a scalar");
+  }
+}
