@@ -103,6 +103,12 @@
       <artifactId>kubernetes-model-networking</artifactId>
       <version>${fabric8.version}</version>
     </dependency>
+    <dependency>
+      <!-- Encodes X.509 certificates. Only goals that sign certificates load it. -->
+      <groupId>org.bouncycastle</groupId>
+      <artifactId>bcpkix-jdk18on</artifactId>
+      <version>1.87</version>
+    </dependency>
 
     <dependency>
       <groupId>org.junit.jupiter</groupId>

@@ -47,6 +47,14 @@ class PackageDependenciesTest {
       .resideInAPackage("io.fabric8..");
 
   @ArchTest
+  static final ArchRule onlyCertificatesPackageUsesBouncyCastle = noClasses()
+      .that()
+      .resideOutsideOfPackage(ROOT + "core.certificates..")
+      .should()
+      .dependOnClassesThat()
+      .resideInAPackage("org.bouncycastle..");
+
+  @ArchTest
   static final ArchRule onlyYamlPackageUsesSnakeYaml = noClasses()
       .that()
       .resideOutsideOfPackage(ROOT + "core.yaml..")

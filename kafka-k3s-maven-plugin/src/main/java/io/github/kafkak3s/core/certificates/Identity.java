@@ -24,20 +24,20 @@ import javax.crypto.spec.PBEKeySpec;
 import javax.crypto.spec.PBEParameterSpec;
 
 /**
- * A key and the certificates that vouch for it, in the forms that Kafka reads.
+ * A private key and its certificate chain, convertible to the formats that Kafka reads.
  *
  * @param key the private key
- * @param chain its certificate, and that of the authority
+ * @param chain the key's certificate, followed by the CA certificate
  */
 public record Identity(PrivateKey key, List<X509Certificate> chain) {
-  /** The one encryption of keys that every JDK reads by the name in the file, as Kafka does. */
+  /** Kafka looks up a key's cipher by the name in the file. Only this cipher works on every JDK. */
   private static final String ENCRYPTION = "PBEWithSHA1AndDESede";
 
   private static final int SALT = 8;
   private static final int ITERATIONS = 10_000;
   private static final String PKCS12 = "PKCS12";
 
-  /** Returns the key in PEM (PKCS #8), encrypted where there is a password. */
+  /** Returns the key in PEM (PKCS #8), encrypted if a password is given. */
   public String keyPem(Optional<String> password) throws GeneralSecurityException {
     return password.isEmpty()
         ? pem("PRIVATE KEY", key.getEncoded())
@@ -61,7 +61,7 @@ public record Identity(PrivateKey key, List<X509Certificate> chain) {
     }
   }
 
-  /** Returns the certificates in PEM, its own first. */
+  /** Returns the certificate chain in PEM. */
   public String chainPem() throws GeneralSecurityException {
     StringBuilder text = new StringBuilder();
     for (X509Certificate certificate : chain) {
@@ -70,7 +70,7 @@ public record Identity(PrivateKey key, List<X509Certificate> chain) {
     return text.toString();
   }
 
-  /** Returns the options of a client that has this identity, {@code ssl.keystore.…}. */
+  /** Returns the {@code ssl.keystore.*} properties of a client with this identity. */
   public Map<String, String> options() throws GeneralSecurityException {
     Map<String, String> options = new LinkedHashMap<>();
     options.put("ssl.keystore.type", "PEM");
@@ -79,7 +79,7 @@ public record Identity(PrivateKey key, List<X509Certificate> chain) {
     return options;
   }
 
-  /** Returns the options of a client that trusts an authority, {@code ssl.truststore.…}. */
+  /** Returns the {@code ssl.truststore.*} properties of a client that trusts the given CA. */
   public static Map<String, String> trustOptions(X509Certificate authority)
       throws GeneralSecurityException {
     Map<String, String> options = new LinkedHashMap<>();
@@ -88,14 +88,14 @@ public record Identity(PrivateKey key, List<X509Certificate> chain) {
     return options;
   }
 
-  /** Returns key and certificates as a PKCS #12 store; the key has the same password. */
+  /** Returns a PKCS #12 keystore. The password protects both the keystore and the key. */
   public byte[] store(String password) throws GeneralSecurityException {
     KeyStore store = emptyStore();
     store.setKeyEntry("key", key, password.toCharArray(), chain.toArray(Certificate[]::new));
     return bytes(store, password);
   }
 
-  /** Returns a PKCS #12 store that trusts an authority. */
+  /** Returns a PKCS #12 truststore that contains the given CA certificate. */
   public static byte[] trustStore(X509Certificate authority, String password)
       throws GeneralSecurityException {
     KeyStore store = emptyStore();
@@ -103,7 +103,7 @@ public record Identity(PrivateKey key, List<X509Certificate> chain) {
     return bytes(store, password);
   }
 
-  /** Reads certificates in PEM. */
+  /** Parses all certificates in a PEM text. */
   public static List<X509Certificate> certificates(String pem) throws GeneralSecurityException {
     return CertificateFactory.getInstance("X.509")
         .generateCertificates(new ByteArrayInputStream(pem.getBytes(StandardCharsets.US_ASCII)))

@@ -3,9 +3,9 @@ package io.github.kafkak3s.core.certificates;
 import java.security.SecureRandom;
 import java.util.stream.Collectors;
 
-/** Makes passwords. */
+/** Generates random passwords. */
 public final class Passwords {
-  /** Without letters that look like others. */
+  /** Omits characters that are easily confused, such as O and 0. */
   private static final String LETTERS = "ABCDEFGHJKLMNPQRSTUVWXYZabcdefghijkmnopqrstuvwxyz23456789";
 
   private static final int LENGTH = 32;

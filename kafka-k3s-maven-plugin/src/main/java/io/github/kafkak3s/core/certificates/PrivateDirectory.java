@@ -9,7 +9,7 @@ import java.nio.file.StandardOpenOption;
 import java.nio.file.attribute.FileAttribute;
 import java.nio.file.attribute.PosixFilePermissions;
 
-/** A directory whose files only their owner may read, from the moment that they exist. */
+/** A directory for secrets. Its files are created with owner-only permissions. */
 public final class PrivateDirectory {
   private final Path path;
 
@@ -17,7 +17,7 @@ public final class PrivateDirectory {
     this.path = path;
   }
 
-  /** Creates a directory with its parents, or takes the one that exists. Git ignores its files. */
+  /** Creates the directory and its parents if needed, and adds a .gitignore for all its files. */
   public static PrivateDirectory at(Path path) throws IOException {
     Files.createDirectories(path.getParent());
     if (!Files.isDirectory(path)) {
@@ -30,36 +30,36 @@ public final class PrivateDirectory {
     return directory;
   }
 
-  /** Returns a file in it, whether it exists or not. */
+  /** Returns the path of a file in this directory. The file need not exist. */
   public Path file(String name) {
     return path.resolve(name);
   }
 
-  /** Writes a file that does not exist yet, whole or not at all. */
+  /** Atomically creates a text file. Fails if the file exists. */
   public void create(String name, String text) throws IOException {
     write(name, text.getBytes(StandardCharsets.UTF_8));
   }
 
-  /** Writes a file that does not exist yet, whole or not at all. */
+  /** Atomically creates a binary file. Fails if the file exists. */
   public void create(String name, byte[] content) throws IOException {
     write(name, content);
   }
 
-  /** Puts another text in the place of a file, whole or not at all. */
+  /** Atomically creates or replaces a text file. */
   public void replace(String name, String text) throws IOException {
     write(name, text.getBytes(StandardCharsets.UTF_8), StandardCopyOption.REPLACE_EXISTING);
   }
 
   private void write(String name, byte[] content, StandardCopyOption... options)
       throws IOException {
-    Path beside = file("." + name + ".new");
-    Files.deleteIfExists(beside);
+    Path temporary = file("." + name + ".new");
+    Files.deleteIfExists(temporary);
     try {
-      Files.createFile(beside, permissions(beside, "rw-------"));
-      Files.write(beside, content, StandardOpenOption.WRITE);
-      Files.move(beside, file(name), options);
+      Files.createFile(temporary, permissions(temporary, "rw-------"));
+      Files.write(temporary, content, StandardOpenOption.WRITE);
+      Files.move(temporary, file(name), options);
     } finally {
-      Files.deleteIfExists(beside);
+      Files.deleteIfExists(temporary);
     }
   }
 

@@ -31,7 +31,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
-/** Java's own reader and judge of certificates says what is in ours, and whether they hold. */
+/** Tests issued certificates with the JDK's X.509 parser and PKIX validator. */
 class AuthorityTest {
   private static final List<String> ADDRESSES = List.of("127.1.2.10", "0:0:0:0:0:0:0:1");
 
@@ -48,11 +48,10 @@ class AuthorityTest {
 
   @ParameterizedTest
   @EnumSource(KeyKind.class)
-  void certificatesHoldForItsNamesAndItsAuthorityAlone(KeyKind kind) throws Exception {
+  void certificateHasRequestedNamesAndValidatesOnlyAgainstItsCa(KeyKind kind) throws Exception {
     Instant now = Instant.now();
     Authority authority = Authority.ofTests(kind);
     X500Principal subject = new X500Principal("CN=kafka-broker,O=Example");
-    // Enough names that lengths of one, two and three bytes occur.
     List<String> names =
         IntStream.range(0, 40).mapToObj(i -> "kafka-" + i + ".kafka.svc").toList();
     Identity identity = authority.issue(subject, names, ADDRESSES);
@@ -77,7 +76,7 @@ class AuthorityTest {
   }
 
   @Test
-  void certificatesHoldForADay() throws Exception {
+  void testCertificatesAreValidForOneDay() throws Exception {
     Instant now = Instant.now();
     Authority authority = Authority.ofTests(KeyKind.EC);
     X509Certificate certificate = authority
@@ -95,7 +94,7 @@ class AuthorityTest {
   }
 
   @Test
-  void noSubjectIsMadeUpForByCriticalNames() throws Exception {
+  void sanExtensionIsCriticalWhenSubjectIsEmpty() throws Exception {
     Authority authority = Authority.ofTests(KeyKind.EC);
     Identity identity = authority.issue(new X500Principal(""), List.of("kafka"), List.of());
     X509Certificate certificate = identity.chain().get(0);
@@ -105,7 +104,7 @@ class AuthorityTest {
   }
 
   @Test
-  void noTwoCertificatesHaveASerialNumber() throws Exception {
+  void serialNumbersAreUniqueAndPositive() throws Exception {
     Authority authority = Authority.ofTests(KeyKind.EC);
     X500Principal subject = new X500Principal("CN=a");
     X509Certificate one = authority.issue(subject, List.of(), List.of()).chain().get(0);
@@ -115,10 +114,10 @@ class AuthorityTest {
     assertTrue(one.getSerialNumber().signum() > 0);
   }
 
-  /** What OpenSSL asks for with {@code -x509_strict}, and Python by default. */
+  /** OpenSSL requires these extensions with {@code -x509_strict}, and Python by default. */
   @ParameterizedTest
   @EnumSource(KeyKind.class)
-  void saysWhatKeysAreFor(KeyKind kind) throws Exception {
+  void certificatesHaveKeyUsageAndKeyIdentifiers(KeyKind kind) throws Exception {
     Authority authority = Authority.ofTests(kind);
     X500Principal name = new X500Principal("CN=a");
     X509Certificate own = authority.certificate();
@@ -145,7 +144,7 @@ class AuthorityTest {
   }
 
   @Test
-  void outlivesWhatItSigns() throws Exception {
+  void certificatesNeverOutliveTheirCa() throws Exception {
     Authority authority = Authority.lasting("orders");
     X509Certificate node = authority
         .issue(new X500Principal("CN=orders"), List.of("a"), List.of())
@@ -153,7 +152,7 @@ class AuthorityTest {
         .get(0);
     Instant now = Instant.now();
     node.checkValidity(Date.from(now.plus(Duration.ofDays(3649))));
-    // After 2050, which DER writes in another form.
+    // This is after 2049, when certificates switch from UTCTime to GeneralizedTime.
     authority.certificate().checkValidity(Date.from(now.plus(Duration.ofDays(30 * 365 - 1))));
 
     Authority ofTests = Authority.ofTests(KeyKind.RSA);
@@ -168,7 +167,16 @@ class AuthorityTest {
   }
 
   @Test
-  void signsTheSameWhenItIsReadAgain() throws Exception {
+  void rejectsKeyOfAnotherCa() throws Exception {
+    String certificate = Authority.ofTests(KeyKind.EC).identity().chainPem();
+    for (KeyKind kind : KeyKind.values()) {
+      String key = Authority.ofTests(kind).identity().keyPem(Optional.empty());
+      assertThrows(GeneralSecurityException.class, () -> Authority.read(certificate, key));
+    }
+  }
+
+  @Test
+  void caReadFromPemIssuesValidCertificates() throws Exception {
     Authority authority = Authority.lasting("orders");
     Identity own = authority.identity();
     Authority read = Authority.read(own.chainPem(), own.keyPem(Optional.empty()));

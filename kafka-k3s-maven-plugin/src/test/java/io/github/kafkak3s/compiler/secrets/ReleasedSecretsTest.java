@@ -1,0 +1,105 @@
+package io.github.kafkak3s.compiler.secrets;
+
+import static org.junit.jupiter.api.Assertions.assertArrayEquals;
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import io.github.kafkak3s.compiler.cluster.Cluster;
+import io.github.kafkak3s.core.certificates.Identity;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.security.GeneralSecurityException;
+import java.security.cert.CertPathValidator;
+import java.security.cert.CertificateFactory;
+import java.security.cert.PKIXParameters;
+import java.security.cert.TrustAnchor;
+import java.security.cert.X509Certificate;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** Tests that a CA and Secrets written by an earlier release keep working. */
+class ReleasedSecretsTest {
+  private static final Path RELEASED = Path.of("src/test/resources/released-secrets");
+  private static final String CA_CERTIFICATE = "orders-ca.crt";
+  private static final List<String> FILES =
+      List.of(CA_CERTIFICATE, "orders-ca.yaml", "orders-tls.yaml", "orders-user-shop.yaml");
+  private static final String AUTHORITY_KEY_IDENTIFIER = "2.5.29.35";
+
+  @TempDir
+  private Path directory;
+
+  @BeforeEach
+  void copyReleasedFiles() throws IOException {
+    for (String file : FILES) {
+      Files.copy(RELEASED.resolve(file), directory.resolve(file));
+    }
+  }
+
+  @Test
+  void addingUserKeepsExistingSecretsAndSignsWithExistingCa() throws Exception {
+    SecretDirectory.Result result = complete("{shop: {}, billing: {}}");
+
+    assertEquals(List.of("orders-user-billing"), result.written());
+    assertEquals(Optional.empty(), result.newAuthority());
+    assertEquals(List.of(), result.untrusted());
+    for (String file : FILES) {
+      assertEquals(-1, Files.mismatch(RELEASED.resolve(file), directory.resolve(file)), file);
+    }
+    X509Certificate added = certificate(directory, "orders-user-billing");
+    assertEquals("CN=billing", added.getSubjectX500Principal().getName());
+    assertIssuedLike(certificate(RELEASED, "orders-user-shop"), added);
+  }
+
+  @Test
+  void renewedBrokerCertificateMatchesReleasedCertificate() throws Exception {
+    Files.delete(directory.resolve("orders-tls.yaml"));
+
+    assertEquals(List.of("orders-tls"), complete("{shop: {}}").written());
+
+    X509Certificate released = certificate(RELEASED, "orders-tls");
+    X509Certificate renewed = certificate(directory, "orders-tls");
+    assertEquals(released.getSubjectX500Principal(), renewed.getSubjectX500Principal());
+    assertTrue(
+        renewed.getSubjectAlternativeNames().containsAll(released.getSubjectAlternativeNames()));
+    assertIssuedLike(released, renewed);
+  }
+
+  private SecretDirectory.Result complete(String users) throws Exception {
+    Cluster cluster = SecuredCluster.with(
+        "tls: {secret: orders-tls}", "authentication: mutual-tls", "users: " + users);
+    CommittedAuthority committed =
+        new CommittedAuthority(directory.resolve(CA_CERTIFICATE), true, false);
+    return new SecretDirectory(directory, cluster, committed).complete();
+  }
+
+  private static X509Certificate certificate(Path directory, String secret) throws Exception {
+    String manifest = Files.readString(directory.resolve(secret + ".yaml"));
+    return Identity.certificates(SecretManifest.read(manifest, "tls.crt").orElseThrow())
+        .get(0);
+  }
+
+  /** Asserts that the released CA validates a certificate, and that its usage has not changed. */
+  private static void assertIssuedLike(X509Certificate released, X509Certificate issued)
+      throws IOException, GeneralSecurityException {
+    X509Certificate ca = Identity.certificates(Files.readString(RELEASED.resolve(CA_CERTIFICATE)))
+        .get(0);
+    PKIXParameters parameters = new PKIXParameters(Set.of(new TrustAnchor(ca, null)));
+    parameters.setRevocationEnabled(false);
+    CertPathValidator.getInstance("PKIX")
+        .validate(
+            CertificateFactory.getInstance("X.509").generateCertPath(List.of(issued)), parameters);
+
+    assertArrayEquals(
+        released.getExtensionValue(AUTHORITY_KEY_IDENTIFIER),
+        issued.getExtensionValue(AUTHORITY_KEY_IDENTIFIER));
+    assertArrayEquals(released.getKeyUsage(), issued.getKeyUsage());
+    assertEquals(released.getExtendedKeyUsage(), issued.getExtendedKeyUsage());
+    assertEquals(released.getCriticalExtensionOIDs(), issued.getCriticalExtensionOIDs());
+    assertEquals(released.getNonCriticalExtensionOIDs(), issued.getNonCriticalExtensionOIDs());
+  }
+}
