@@ -32,12 +32,10 @@ abstract class AbstractClusterMojo extends AbstractGoalMojo {
   final void forEachKafkaYaml(
       String goal, boolean isSkipped, File outputDirectory, Work<CompileStep> work)
       throws MojoExecutionException, MojoFailureException {
-    forEachModule(module -> {
-      if (!isSkipped(goal, goal, isSkipped)) {
-        CompileStep step = step(module, outputDirectory);
-        if (!belongsToOtherModule(step)) {
-          work.on(step);
-        }
+    forEachModule(goal, isSkipped, module -> {
+      CompileStep step = step(module, outputDirectory);
+      if (!belongsToOtherModule(step)) {
+        work.on(step);
       }
     });
   }

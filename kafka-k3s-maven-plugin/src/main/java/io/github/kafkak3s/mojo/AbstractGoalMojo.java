@@ -1,7 +1,9 @@
 package io.github.kafkak3s.mojo;
 
+import java.io.File;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.function.Predicate;
 import javax.inject.Inject;
 import org.apache.maven.execution.MavenSession;
 import org.apache.maven.plugin.AbstractMojo;
@@ -55,6 +57,53 @@ abstract class AbstractGoalMojo extends AbstractMojo {
     return skip || isGroupSkipped;
   }
 
+  /**
+   * Returns whether a goal that runs once for the whole build is skipped, and logs the responsible
+   * flag if so. Maven configures such a goal with the flags of the top-level project, but any
+   * module may override them.
+   *
+   * @param type the class of this goal
+   * @param isGoalSkipped reads {@code kafka-k3s.<goal>.skip} from an instance of the goal
+   */
+  final <T extends AbstractGoalMojo> boolean isSkippedInAllModules(
+      String goal, Class<T> type, Predicate<T> isGoalSkipped) throws MojoExecutionException {
+    boolean isSkippedHere = isGoalSkipped.test(type.cast(this));
+    if (skip || isSkippedHere) {
+      for (ModuleCall call : moduleCalls()) {
+        if (!isSkippedIn(call, type, isGoalSkipped)) {
+          return false;
+        }
+      }
+    }
+    return isSkipped(goal, goal, isSkippedHere);
+  }
+
+  /**
+   * Returns whether a module's POM skips this goal.
+   *
+   * @param type the class of this goal
+   * @param isGoalSkipped reads the goal's own skip flag from an instance of the goal
+   */
+  final <T extends AbstractGoalMojo> boolean isSkippedIn(
+      ModuleCall call, Class<T> type, Predicate<T> isGoalSkipped) throws MojoExecutionException {
+    MojoExecution its = executionOf(call);
+    AbstractGoalMojo goal = configure(call, its);
+    try {
+      return goal.skip || isGoalSkipped.test(type.cast(goal));
+    } finally {
+      plugins.releaseMojo(goal, its);
+    }
+  }
+
+  /**
+   * Returns the per-module invocations that this instance must make. Returns an empty list if it
+   * was configured for a single module, by a lifecycle phase or by another instance of the goal.
+   */
+  final List<ModuleCall> moduleCalls() {
+    BuildModule called = module();
+    return isDelegate || !called.isCommandLineInvocation() ? List.of() : ModuleCall.of(called);
+  }
+
   /** Returns the module that this goal runs in. */
   final BuildModule module() {
     return new BuildModule(getLog(), session, project, execution);
@@ -62,15 +111,20 @@ abstract class AbstractGoalMojo extends AbstractMojo {
 
   /**
    * Runs an action for each selected module and each kafka.yaml configured in its POM, using the
-   * parameters from that POM. Failures are collected and thrown together at the end.
+   * parameters from that POM. That includes the skip flags, so a goal must not check them first: a
+   * module may turn on a goal that its parent skips. Failures are collected and thrown together at
+   * the end.
+   *
+   * @param isGoalSkipped the value of {@code kafka-k3s.<goal>.skip}
    */
-  final void forEachModule(Work<BuildModule> work)
+  final void forEachModule(String goal, boolean isGoalSkipped, Work<BuildModule> work)
       throws MojoExecutionException, MojoFailureException {
     BuildModule called = module();
-    List<ModuleCall> calls =
-        isDelegate || !called.isCommandLineInvocation() ? List.of() : ModuleCall.of(called);
+    List<ModuleCall> calls = moduleCalls();
     if (calls.isEmpty() || calls.size() == 1 && calls.get(0).isCurrentInvocation(called)) {
-      work.on(called);
+      if (!isSkipped(goal, goal, isGoalSkipped)) {
+        work.on(called);
+      }
       return;
     }
     List<String> failures = new ArrayList<>();
@@ -86,25 +140,68 @@ abstract class AbstractGoalMojo extends AbstractMojo {
     }
   }
 
+  /**
+   * Runs a goal that accepts {@code kafka-k3s.manifests}. Manifests named on the command line
+   * belong to no module, so they are processed once, unless every module skips the goal. Manifests
+   * configured in a POM are processed once if that POM does not skip the goal. In all other cases,
+   * the action runs as in {@link #forEachModule}.
+   *
+   * @param manifests the {@code manifests} parameter, or null if it is not set
+   * @param type the class of this goal
+   * @param isGoalSkipped reads {@code kafka-k3s.<goal>.skip} from an instance of the goal
+   */
+  final <T extends AbstractGoalMojo> void forManifestsOrEachModule(
+      String goal,
+      File manifests,
+      Class<T> type,
+      Predicate<T> isGoalSkipped,
+      Work<BuildModule> work)
+      throws MojoExecutionException, MojoFailureException {
+    boolean isSkippedHere = isGoalSkipped.test(type.cast(this));
+    if (manifests != null && !skip && !isSkippedHere) {
+      work.on(module());
+    } else if (manifests != null
+        && session.getUserProperties().containsKey("kafka-k3s.manifests")) {
+      if (!isSkippedInAllModules(goal, type, isGoalSkipped)) {
+        work.on(module());
+      }
+    } else {
+      forEachModule(goal, isSkippedHere, work);
+    }
+  }
+
   /** Executes this goal for one module, using the parameters from that module's POM. */
   final void execute(ModuleCall call) throws MojoExecutionException, MojoFailureException {
-    MavenProject other = call.project();
-    MojoExecution its =
-        module().of(other).pom().execution(execution.getMojoDescriptor(), call.executionId());
-    MavenSession within = session.clone();
-    within.setCurrentProject(other);
-    AbstractGoalMojo goal;
+    MojoExecution its = executionOf(call);
+    AbstractGoalMojo goal = configure(call, its);
     try {
-      goal = (AbstractGoalMojo) plugins.getConfiguredMojo(Mojo.class, within, its);
-    } catch (PluginConfigurationException | PluginContainerException e) {
-      throw new MojoExecutionException(
-          "The parameters of " + other.getArtifactId() + " cannot be used: " + e.getMessage(), e);
-    }
-    try {
-      goal.isDelegate = true;
       goal.execute();
     } finally {
       plugins.releaseMojo(goal, its);
+    }
+  }
+
+  private MojoExecution executionOf(ModuleCall call) {
+    return module()
+        .of(call.project())
+        .pom()
+        .execution(execution.getMojoDescriptor(), call.executionId());
+  }
+
+  /** Creates an instance of this goal with a module's parameters. The caller must release it. */
+  private AbstractGoalMojo configure(ModuleCall call, MojoExecution its)
+      throws MojoExecutionException {
+    MavenSession within = session.clone();
+    within.setCurrentProject(call.project());
+    try {
+      AbstractGoalMojo goal = (AbstractGoalMojo) plugins.getConfiguredMojo(Mojo.class, within, its);
+      goal.isDelegate = true;
+      return goal;
+    } catch (PluginConfigurationException | PluginContainerException e) {
+      throw new MojoExecutionException(
+          "The parameters of " + call.project().getArtifactId() + " cannot be used: "
+              + e.getMessage(),
+          e);
     }
   }
 }

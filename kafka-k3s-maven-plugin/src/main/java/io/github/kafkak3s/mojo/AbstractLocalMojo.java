@@ -63,7 +63,7 @@ abstract class AbstractLocalMojo extends AbstractClusterMojo {
 
   /** Skips the goals {@code start}, {@code stop} and {@code run}. */
   @Parameter(property = "kafka-k3s.local.skip", defaultValue = "false")
-  private boolean skipLocal;
+  boolean skipLocal;
 
   final boolean isSkipped(String goal) {
     return isSkipped(goal, "local", skipLocal);

@@ -9,6 +9,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import org.apache.maven.plugin.MojoExecutionException;
 import org.apache.maven.plugin.MojoFailureException;
 import org.apache.maven.plugins.annotations.Mojo;
 import org.apache.maven.plugins.annotations.Parameter;
@@ -47,8 +48,8 @@ public final class ExplainMojo extends AbstractClusterMojo {
   private boolean skipExplain;
 
   @Override
-  public void execute() throws MojoFailureException {
-    if (isSkipped("explain", "explain", skipExplain)) {
+  public void execute() throws MojoExecutionException, MojoFailureException {
+    if (isSkippedInAllModules("explain", ExplainMojo.class, goal -> goal.skipExplain)) {
       return;
     }
     if (page != null) {

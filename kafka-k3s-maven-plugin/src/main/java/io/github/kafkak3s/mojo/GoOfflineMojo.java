@@ -3,7 +3,6 @@ package io.github.kafkak3s.mojo;
 import io.github.kafkak3s.compiler.Compilation;
 import io.github.kafkak3s.core.kafka.KafkaRelease;
 import java.io.File;
-import java.nio.file.Path;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Optional;
@@ -39,23 +38,24 @@ public final class GoOfflineMojo extends AbstractGoalMojo {
 
   @Override
   public void execute() throws MojoExecutionException, MojoFailureException {
-    if (isSkipped("go-offline", "", false)) {
-      return;
-    }
+    forManifestsOrEachModule(
+        "go-offline",
+        manifests,
+        GoOfflineMojo.class,
+        goal -> false,
+        module -> fetch(module, clusters(module)));
+  }
+
+  private List<RunnableCluster> clusters(BuildModule module) throws MojoFailureException {
     if (manifests != null) {
-      Path directory = module().manifests(manifests);
-      fetch(
-          module(),
-          ManifestClusters.required(module(), directory, Optional.empty()).clusters());
-      return;
+      return ManifestClusters.required(module, module.manifests(manifests), Optional.empty())
+          .clusters();
     }
-    forEachModule(module -> {
-      CompileStep step = new CompileStep(module, file, null, null);
-      Optional<Compilation> compilation = step.run("fetch");
-      if (compilation.isPresent()) {
-        fetch(module, RunnableCluster.compiled(step, compilation.get(), Optional.empty()));
-      }
-    });
+    CompileStep step = new CompileStep(module, file, null, null);
+    Optional<Compilation> compilation = step.run("fetch");
+    return compilation.isEmpty()
+        ? List.of()
+        : RunnableCluster.compiled(step, compilation.get(), Optional.empty());
   }
 
   private void fetch(BuildModule module, List<RunnableCluster> clusters)

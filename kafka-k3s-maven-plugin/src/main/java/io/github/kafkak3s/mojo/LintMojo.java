@@ -68,23 +68,24 @@ public final class LintMojo extends AbstractLintMojo {
 
   @Override
   public void execute() throws MojoExecutionException, MojoFailureException {
-    if (isSkipped("lint", "lint", skipLint)) {
-      return;
-    }
+    forManifestsOrEachModule("lint", manifests, LintMojo.class, goal -> goal.skipLint, this::lint);
+  }
+
+  private void lint(BuildModule module) throws MojoExecutionException, MojoFailureException {
     if (updateBaseline && baseline == null) {
       throw new MojoFailureException(
           "kafka-k3s.updateBaseline: name the file to write with kafka-k3s.baseline");
     }
     if (manifests == null) {
-      forEachModule(this::lintKafkaYaml);
+      lintKafkaYaml(module);
       return;
     }
     if (fix) {
       throw new MojoFailureException(
           "kafka-k3s.fix edits kafka.yaml only; leave out kafka-k3s.manifests");
     }
-    Path directory = module().manifests(manifests);
-    new LintTask(module(), options(module()), false).lintManifests(directory);
+    Path directory = module.manifests(manifests);
+    new LintTask(module, options(module), false).lintManifests(directory);
   }
 
   private void lintKafkaYaml(BuildModule module)

@@ -64,36 +64,27 @@ public final class RehearseMojo extends AbstractLintMojo {
 
   @Override
   public void execute() throws MojoExecutionException, MojoFailureException {
-    if (isSkipped("rehearse", "rehearse", skipRehearse)) {
-      return;
-    }
+    forManifestsOrEachModule(
+        "rehearse", manifests, RehearseMojo.class, goal -> goal.skipRehearse, this::rehearse);
+  }
+
+  private void rehearse(BuildModule module) throws MojoExecutionException, MojoFailureException {
     RehearsalSettings settings =
         new RehearsalSettings(steps(), Parameters.seconds("rehearse.timeout", rehearseTimeout));
     Optional<String> heap = Parameters.heap("rehearse.heap", rehearseHeap);
-    if (manifests == null) {
-      forEachModule(module ->
-          rehearse(module, settings, heap, clustersFromKafkaYaml(module, options(module))));
-    } else {
-      rehearse(module(), settings, heap, clustersFromManifests(options(module())));
-    }
-  }
-
-  private LintOptions options(BuildModule module) throws MojoFailureException {
-    return LintOptions.withoutReports(
-        Parameters.hosts(nodes), Parameters.failOn(failOn), baseline(module));
-  }
-
-  private void rehearse(
-      BuildModule module,
-      RehearsalSettings settings,
-      Optional<String> heap,
-      List<RunnableCluster> clusters)
-      throws MojoExecutionException, MojoFailureException {
+    List<RunnableCluster> clusters = manifests == null
+        ? clustersFromKafkaYaml(module, options(module))
+        : clustersFromManifests(options(module));
     KafkaJarsResolver jars = KafkaJarsResolver.of(repositorySystem, module, file, manifests);
     Path directory = rehearseDirectory == null
         ? module.executionDirectory().resolve("rehearsal")
         : module.reportDirectory(rehearseDirectory, "rehearse.directory", manifests != null);
     new RehearseTask(module, jars, heap, settings).run(clusters, directory);
+  }
+
+  private LintOptions options(BuildModule module) throws MojoFailureException {
+    return LintOptions.withoutReports(
+        Parameters.hosts(nodes), Parameters.failOn(failOn), baseline(module));
   }
 
   private List<RunnableCluster> clustersFromManifests(LintOptions options)

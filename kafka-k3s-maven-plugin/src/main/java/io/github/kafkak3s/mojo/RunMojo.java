@@ -2,6 +2,7 @@ package io.github.kafkak3s.mojo;
 
 import io.github.kafkak3s.compiler.Compilation;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import org.apache.maven.plugin.MojoExecutionException;
@@ -20,15 +21,15 @@ public final class RunMojo extends AbstractLocalMojo {
 
   @Override
   public void execute() throws MojoExecutionException, MojoFailureException {
-    if (isSkipped("run")) {
-      return;
-    }
-    rejectManifestsProperty(module());
     Optional<ModuleCall> other = otherModule();
     if (other.isPresent()) {
       execute(other.get());
       return;
     }
+    if (isSkipped("run")) {
+      return;
+    }
+    rejectManifestsProperty(module());
     CompileStep step = step(module(), null);
     Optional<Compilation> compilation = step.run("run");
     if (compilation.isEmpty()) {
@@ -63,17 +64,22 @@ public final class RunMojo extends AbstractLocalMojo {
   }
 
   /**
-   * Returns the invocation for the only module with a kafka.yaml, or empty if this instance is
-   * already configured for it. Maven runs this goal only once for the whole build.
+   * Returns the invocation for the only module that has a kafka.yaml and does not skip this goal,
+   * or empty if this instance is already configured for it. Maven runs this goal only once for the
+   * whole build.
    */
-  private Optional<ModuleCall> otherModule() throws MojoFailureException {
+  private Optional<ModuleCall> otherModule() throws MojoExecutionException, MojoFailureException {
     BuildModule called = module();
-    if (file != null || !called.isCommandLineInvocation()) {
+    if (file != null) {
       return Optional.empty();
     }
-    List<ModuleCall> calls = ModuleCall.of(called).stream()
-        .filter(each -> KafkaYaml.exists(called.of(each.project()).pom().file(each.executionId())))
-        .toList();
+    List<ModuleCall> calls = new ArrayList<>();
+    for (ModuleCall call : moduleCalls()) {
+      if (KafkaYaml.exists(called.of(call.project()).pom().file(call.executionId()))
+          && !isSkippedIn(call, RunMojo.class, goal -> goal.skipLocal)) {
+        calls.add(call);
+      }
+    }
     if (calls.size() > 1) {
       throw new MojoFailureException(multipleClustersMessage(called, calls));
     }

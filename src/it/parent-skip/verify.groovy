@@ -1,0 +1,12 @@
+def runs = new File(basedir, 'build.log').text.split(/Scanning for projects/).drop(1)
+assert runs[0].contains('is out of date')
+assert runs[1].contains('platform/deploy is up to date with platform/kafka.yaml')
+assert new File(basedir, 'platform/target/kafka-k3s/lint.json').isFile()
+assert runs[1].contains('# KK0001')
+assert runs[2].contains('kafka-k3s.rehearse.timeout: "never"')
+assert runs[3].contains('kafka-k3s.local.nodes: "2"')
+assert !runs[4].contains('Skipping lint')
+assert new File(basedir, 'target/kafka-k3s/lint.json').isFile()
+assert runs[5].count('Skipping lint: kafka-k3s.skip is set') == 3
+assert runs[5].contains('Skipping explain') && runs[5].contains('Skipping run')
+assert !new File(basedir, 'checks/target').exists()
