@@ -182,8 +182,14 @@ class RenderedClustersTest {
         }
       }
       Map<String, Object> map = objects.get(pool.objectName() + "-configmap.yaml");
-      assertEquals(
-          Trees.at(map, "metadata", "name"), Trees.at(pod, "volumes", 0, "configMap", "name"));
+      Object config = Trees.at(pod, "volumes", 0);
+      if (ProgramRenderer.needsNodeJar(cluster, pool)) {
+        assertEquals(
+            Trees.at(objects.get("orders-node.jar-configmap.yaml"), "metadata", "name"),
+            Trees.at(config, "projected", "sources", 1, "configMap", "name"));
+        config = Trees.at(config, "projected", "sources", 0);
+      }
+      assertEquals(Trees.at(map, "metadata", "name"), Trees.at(config, "configMap", "name"));
       String named = (String) Trees.at(pod, "containers", 0, "args", 0);
       for (ClusterNode node : pool.nodes()) {
         String key = named.replace("$(POD_NAME)", node.podName()).replace("/etc/kafka-k3s/", "");
@@ -202,7 +208,7 @@ class RenderedClustersTest {
     Set<String> identities = new TreeSet<>();
     for (RenderedObject object : objects) {
       assertTrue(fileNames.add(object.fileName()), object.fileName());
-      assertTrue(object.fileName().matches("[a-z0-9-]+\\.yaml"), object.fileName());
+      assertTrue(object.fileName().matches("[a-z0-9.-]+\\.yaml"), object.fileName());
       String kind = (String) object.tree().get("kind");
       assertTrue(identities.add(kind + Trees.at(object.tree(), "metadata", "name")));
       assertEquals(

@@ -40,7 +40,7 @@ class RunTimeClassesTest {
           smallest.invoke(null),
           List.of(),
           findings.getDeclaredConstructor().newInstance());
-      assertEquals(8, ((List<?>) objects).size());
+      assertEquals(9, ((List<?>) objects).size());
     }
     assertTrue(loaded.contains(StatefulSet.class.getName()), "the loader saw no model");
     assertEquals(
