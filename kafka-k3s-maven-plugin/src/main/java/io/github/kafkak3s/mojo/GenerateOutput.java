@@ -2,10 +2,13 @@ package io.github.kafkak3s.mojo;
 
 import io.github.kafkak3s.compiler.Compilation;
 import io.github.kafkak3s.compiler.spec.KafkaSpec;
+import io.github.kafkak3s.compiler.spec.Located;
+import io.github.kafkak3s.compiler.spec.PoolSpec;
 import io.github.kafkak3s.compiler.transition.BundleChanges;
 import io.github.kafkak3s.compiler.transition.ManualStep;
 import io.github.kafkak3s.core.diagnostics.Findings;
 import io.github.kafkak3s.core.diagnostics.Severity;
+import io.github.kafkak3s.core.kafka.Role;
 import io.github.kafkak3s.manifests.bundle.Comparison;
 import io.github.kafkak3s.manifests.bundle.FileState;
 import io.github.kafkak3s.manifests.bundle.WriteResult;
@@ -29,6 +32,9 @@ record GenerateOutput(CompileStep step, Compilation compilation, BundleChanges c
   /** Not logged if kafka.yaml explicitly sets the field to false. */
   private static final String NO_ADMISSION_POLICY_HINT =
       "%s has no admission policy: kubectl delete -k, or a deleted namespace, deletes all records without confirmation. Set validatingAdmissionPolicy: true in %s (docs/protection.md)";
+
+  private static final String BOOTSTRAP_WARNING =
+      "%s: once the cluster is running, set bootstrap: false in %s. Otherwise, if all controllers lose their disks, they form a new cluster, and the surviving brokers abandon their records (docs/running.md#disable-bootstrapping)";
 
   private static final String PRUNE_HINT =
       "%s: Argo CD and Flux prune what this change removes; after kubectl apply and its rollout, run: %s";
@@ -61,6 +67,11 @@ record GenerateOutput(CompileStep step, Compilation compilation, BundleChanges c
             NO_ADMISSION_POLICY_HINT.formatted(displayDirectory(directory), step.displayFile()));
       }
     }
+    compilation.files().forEach((directory, file) -> {
+      if (file.spec().value(KafkaSpec.BOOTSTRAP) && hasBrokerOnlyPool(file.spec())) {
+        log.warn(BOOTSTRAP_WARNING.formatted(displayDirectory(directory), step.displayFile()));
+      }
+    });
     compilation.overlaps().forEach((directories, line) -> {
       // Warn only when these bundles change, because they may target separate Kubernetes clusters.
       if (directories.stream().anyMatch(directory -> isWritten(directory, done))) {
@@ -177,5 +188,12 @@ record GenerateOutput(CompileStep step, Compilation compilation, BundleChanges c
         ? "Manual steps for %s:".formatted(directory)
         : "Nothing was written. Manual steps for %s, only after this change has been accepted and applied:"
             .formatted(directory);
+  }
+
+  /** Returns whether some records are on Kafka nodes that survive the loss of all controllers. */
+  private static boolean hasBrokerOnlyPool(KafkaSpec spec) {
+    return spec.value(KafkaSpec.NODE_POOLS).values().stream()
+        .flatMap(pool -> pool.value().given(PoolSpec.ROLES).stream())
+        .anyMatch(roles -> !Located.values(roles).contains(Role.CONTROLLER));
   }
 }

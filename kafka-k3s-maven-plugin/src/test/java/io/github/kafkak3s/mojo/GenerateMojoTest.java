@@ -77,6 +77,21 @@ class GenerateMojoTest {
   @Test
   @InjectMojo(goal = "generate", pom = "pom.xml")
   @MojoParameter(name = "skipLint", value = "true")
+  void asksToDisableBootstrapWhileBrokersCouldOutliveAllControllers(GenerateMojo generate)
+      throws Exception {
+    String advice = "once the cluster is running, set bootstrap: false";
+    String brokers =
+        "10Gi}, firstNodeId: 0}\n    more: {roles: [broker], replicas: 1, firstNodeId: 9, storage: {size: 10Gi}}\n";
+    generate(generate, "a", "10Gi");
+    verify(log, never()).warn(contains(advice));
+    generate(generate, "a", brokers + "#");
+    generate(generate, "a", brokers + "  bootstrap: false\n#");
+    verify(log).warn(contains(advice));
+  }
+
+  @Test
+  @InjectMojo(goal = "generate", pom = "pom.xml")
+  @MojoParameter(name = "skipLint", value = "true")
   void logsMissingAdmissionPolicyOnlyOnce(GenerateMojo generate) throws Exception {
     generate(generate, "a", "10Gi");
     generate(generate, "a", "10Gi");

@@ -34,7 +34,8 @@ public final class KafkaSpec extends Fields<KafkaSpec> {
       "Whether controllers with empty disks may form a new cluster. If false, they can"
           + " still join a running cluster but never start a new one, even if all disks are lost."
           + " Before Kafka 4.1, set it to false once the cluster has formed; otherwise two empty"
-          + " controllers out of three could elect a leader and erase the metadata.");
+          + " controllers out of three could elect a leader and erase the metadata."
+          + " Do the same on any version if a pool has only brokers.");
   public static final Field<KafkaSpec, List<Located<String>>> REFORMAT = SHAPE.optional(
       "reformat",
       Types.listOf(FieldTypes.DNS_LABEL),
