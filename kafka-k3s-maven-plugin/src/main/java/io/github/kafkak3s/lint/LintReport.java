@@ -9,6 +9,7 @@ import java.util.Collections;
 import java.util.EnumMap;
 import java.util.List;
 import java.util.Map;
+import java.util.function.UnaryOperator;
 
 /**
  * The result of a lint run.
@@ -62,6 +63,13 @@ public record LintReport(
         files,
         counts.get(Severity.ERROR) > 0,
         List.of());
+  }
+
+  /** Returns a copy with each finding rewritten. The rewrite must keep the severity. */
+  public LintReport withEachFinding(UnaryOperator<Finding> rewrite) {
+    List<Finding> rewritten = findings.stream().map(rewrite).toList();
+    return new LintReport(
+        rewritten, counts, causes, suppressed, baselined, rules, files, isFailure, proofs);
   }
 
   /** Returns the total number of findings. */

@@ -1,5 +1,6 @@
 package io.github.kafkak3s.mojo;
 
+import io.github.kafkak3s.core.diagnostics.Finding;
 import java.io.File;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -125,7 +126,10 @@ record BuildModule(Log log, MavenSession session, MavenProject project, MojoExec
     return command("explain", Map.of("rule", ruleId));
   }
 
-  /** Returns an {@code explain} command for each documentation page that a text mentions. */
+  /**
+   * Returns an {@code explain} command for each link in a help text. A link is the path of a page,
+   * such as {@code docs/running.md}.
+   */
   List<String> explainPages(String text, Map<String, String> options) {
     return PAGE.matcher(text)
         .results()
@@ -155,14 +159,17 @@ record BuildModule(Log log, MavenSession session, MavenProject project, MojoExec
   }
 
   /**
-   * Rewrites goal names in a finding's help line into commands that work for this module. The goal
-   * is fully qualified if the POM does not declare the plugin.
+   * Rewrites each {@code mvn kafka-k3s:<goal>} in a help text into a command that works for this
+   * module. The goal is fully qualified if the POM does not declare the plugin.
    */
-  String qualifyCommands(String line) {
-    return line.startsWith("  help: ")
-        ? GOAL.matcher(line)
-            .replaceAll(goal -> Matcher.quoteReplacement(command(goal.group(1), Map.of())))
-        : line;
+  String qualifyCommands(String help) {
+    return GOAL.matcher(help)
+        .replaceAll(goal -> Matcher.quoteReplacement(command(goal.group(1), Map.of())));
+  }
+
+  /** Returns a copy of a finding whose help has commands that work for this module. */
+  Finding qualifyCommands(Finding finding) {
+    return finding.withHelp(qualifyCommands(finding.help()));
   }
 
   /** Returns a shell command that runs a goal for this module. */

@@ -64,8 +64,8 @@ record Console(BuildModule module, FindingText text) {
   void failOnErrors(String subject, Findings findings) throws MojoFailureException {
     List<Finding> sorted = findings.sorted();
     for (Finding finding : sorted) {
-      text.lines(finding, false)
-          .forEach(line -> print(module.log(), finding.severity(), module.qualifyCommands(line)));
+      text.lines(module.qualifyCommands(finding), false)
+          .forEach(line -> print(module.log(), finding.severity(), line));
     }
     if (findings.hasErrors()) {
       throw new MojoFailureException(module.paths().prefix() + subject + ": "

@@ -86,8 +86,8 @@ public final class ForwardMojo extends AbstractClusterMojo {
       ForwardedClient.of(cluster, client, servers, name -> requireOutput(kubectl.secret(name)))
           .write(directory);
     } catch (IOException e) {
-      throw new MojoFailureException(cluster.name() + " cannot be reached: "
-          + e.getMessage().lines().map(module::qualifyCommands).collect(Collectors.joining("\n")));
+      throw new MojoFailureException(
+          cluster.name() + " cannot be reached: " + module.qualifyCommands(e.getMessage()));
     }
     try (ForwardedPorts ports = ForwardedPorts.start(
         kafka.classPath(),

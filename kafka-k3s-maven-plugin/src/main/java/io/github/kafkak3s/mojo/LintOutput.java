@@ -64,14 +64,12 @@ record LintOutput(BuildModule module, LintOptions options, Map<String, String> t
     Log log = module.log();
     ProjectPaths paths = module.paths();
     LintConsole console = new LintConsole(
-        shown,
+        shown.withEachFinding(module::qualifyCommands),
         paths.prefix(),
         this::text,
         options.details(),
         module.rerunCommand("lint", "details"));
-    console
-        .lines()
-        .forEach(line -> Console.print(log, line.severity(), module.qualifyCommands(line.text())));
+    console.lines().forEach(line -> Console.print(log, line.severity(), line.text()));
     if ("true".equals(System.getenv("GITHUB_ACTIONS"))) {
       // GitHub only recognizes commands on lines without a log prefix.
       GitHubCommands.lines(shown, tool()).forEach(Console.stdout()::println);

@@ -55,8 +55,8 @@ class EnvironmentAdviceTest {
   @Test
   void advisesLowerReplicationOnlyInSingleBrokerEnvironment() {
     assertEquals(
-        "change environments.dev.spec.topics.orders, since this line also counts for prod: write"
-            + " replicationFactor: 1 or less",
+        "change environments.dev, since spec.topics.orders.replicationFactor also applies to prod:"
+            + " write replicationFactor: 1 or less",
         help(
             "KK0003",
             text(

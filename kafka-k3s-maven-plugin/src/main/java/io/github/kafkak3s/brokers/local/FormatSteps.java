@@ -5,6 +5,7 @@ import io.github.kafkak3s.core.kafka.ClusterIds;
 import io.github.kafkak3s.manifests.nodes.DynamicQuorum;
 import io.github.kafkak3s.manifests.nodes.FormatCommand;
 import io.github.kafkak3s.manifests.nodes.KafkaNode;
+import io.github.kafkak3s.manifests.shell.ShellText;
 import java.nio.file.Path;
 import java.security.SecureRandom;
 import java.util.ArrayList;
@@ -114,7 +115,7 @@ record FormatSteps(
           }
         }
         default -> {
-          if (word.contains("<unknown>")) {
+          if (word.contains(ShellText.PLACEHOLDER)) {
             throw new LocalException(node.format().place() + ": an argument of kafka-storage format"
                 + " of pod " + node.podName() + " is not in the manifests: " + word
                 + ". Write it there.");

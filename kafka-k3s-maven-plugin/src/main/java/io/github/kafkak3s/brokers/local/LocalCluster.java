@@ -61,7 +61,11 @@ public final class LocalCluster implements AutoCloseable {
         .toList();
     this.hosts = Files.write(directory.path().resolve("hosts"), network.hosts());
     this.replacements = builder.replacements();
-    this.leftOut = Stream.of(notRun, network.leftOut(), credentials.leftOut())
+    this.leftOut = Stream.of(
+            notRun,
+            network.unsimulatedPorts(),
+            network.unreachableListeners(),
+            credentials.leftOut())
         .flatMap(List::stream)
         .toList();
     Runtime.getRuntime().addShutdownHook(shutdownHook);
@@ -194,8 +198,7 @@ public final class LocalCluster implements AutoCloseable {
         .findFirst()
         .or(() -> reached.stream().findFirst())
         .orElseThrow(() -> new LocalException("No client on this machine can connect to a broker"
-            + leftOut.stream()
-                .filter(each -> each.startsWith("listener "))
+            + Stream.concat(network.unreachableListeners().stream(), credentials.leftOut().stream())
                 .map(each -> "; " + each)
                 .collect(Collectors.joining())
             + ". Add a listener that is advertised by the name of the pod or its Service."));

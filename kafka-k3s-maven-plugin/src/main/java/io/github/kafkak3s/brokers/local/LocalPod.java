@@ -198,7 +198,7 @@ public final class LocalPod implements PodHandle {
 
   @Override
   public synchronized void loseDisks() throws LocalException {
-    change(disk -> {
+    changeDisks("emptied", disk -> {
       RunDirectory.delete(disk);
       RunDirectory.delete(detachedPath(disk));
     });
@@ -211,12 +211,12 @@ public final class LocalPod implements PodHandle {
 
   @Override
   public synchronized void detachDisks() throws LocalException {
-    change(disk -> replace(detachedPath(disk), disk));
+    changeDisks("detached", disk -> replace(detachedPath(disk), disk));
   }
 
   @Override
   public synchronized void attachDisks() throws LocalException {
-    change(disk -> replace(disk, detachedPath(disk)));
+    changeDisks("attached", disk -> replace(disk, detachedPath(disk)));
   }
 
   /** An operation on a disk's directory. */
@@ -224,7 +224,12 @@ public final class LocalPod implements PodHandle {
     void apply(Path disk) throws IOException;
   }
 
-  private void change(DiskChange change) throws LocalException {
+  /**
+   * Applies an operation to each disk of the stopped pod.
+   *
+   * @param participle names the operation in an error message, such as "detached"
+   */
+  private void changeDisks(String participle, DiskChange change) throws LocalException {
     if (isRunning()) {
       throw new IllegalStateException("pod " + name() + " runs");
     }
@@ -232,7 +237,7 @@ public final class LocalPod implements PodHandle {
       try {
         change.apply(disk);
       } catch (IOException e) {
-        throw new LocalException("A disk cannot be emptied: " + e.getMessage(), e);
+        throw new LocalException("A disk cannot be " + participle + ": " + e.getMessage(), e);
       }
     }
   }

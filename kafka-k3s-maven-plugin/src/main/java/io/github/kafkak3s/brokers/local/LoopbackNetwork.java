@@ -30,14 +30,13 @@ final class LoopbackNetwork implements Network {
   /** The Kafka nodes with a listener that is reachable only from within the same pod. */
   private final Set<KafkaNode> withPrivateListener = new HashSet<>();
 
-  private final Set<String> leftOut = new LinkedHashSet<>();
+  private final Set<String> unreachableListeners = new LinkedHashSet<>();
 
   /** Reserves a loopback address for each Kafka node. */
   LoopbackNetwork(List<KafkaNode> nodes, HostsFile names) throws LocalException {
     this.loopback = Loopback.claim(nodes.size());
     this.names = names;
     nodes.forEach(node -> numbers.put(node, numbers.size()));
-    leftOut.addAll(names.unsimulatedPorts());
   }
 
   @Override
@@ -170,8 +169,8 @@ final class LoopbackNetwork implements Network {
     if (names.isClusterInternal(host) || isBetweenBrokers && host.equals(LOCALHOST)) {
       return Optional.of(address + ":" + listener.port());
     }
-    leftOut.add("listener " + listener.name() + ": advertised as " + host + ":" + known.port()
-        + ", which leads to no pod on this machine");
+    unreachableListeners.add("listener " + listener.name() + ": advertised as " + host + ":"
+        + known.port() + ", which leads to no pod on this machine");
     return Optional.empty();
   }
 
@@ -183,8 +182,13 @@ final class LoopbackNetwork implements Network {
   }
 
   @Override
-  public List<String> leftOut() {
-    return List.copyOf(leftOut);
+  public List<String> unsimulatedPorts() {
+    return List.copyOf(names.unsimulatedPorts());
+  }
+
+  @Override
+  public List<String> unreachableListeners() {
+    return List.copyOf(unreachableListeners);
   }
 
   @Override

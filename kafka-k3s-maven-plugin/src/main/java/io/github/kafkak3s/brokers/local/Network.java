@@ -22,8 +22,11 @@ interface Network extends AutoCloseable {
   /** Returns the advertised address of a pod's listener, or empty if it is unreachable locally. */
   Optional<String> endpoint(ServerFile pod, ListenerAddress listener) throws LocalException;
 
-  /** Describes each part of the bundle's networking that is not tested locally. */
-  List<String> leftOut();
+  /** Describes each Service port that is not simulated locally. */
+  List<String> unsimulatedPorts();
+
+  /** Describes each listener that is unreachable locally. */
+  List<String> unreachableListeners();
 
   /** Releases the addresses or ports. */
   @Override

@@ -2,6 +2,7 @@ package io.github.kafkak3s.brokers.local;
 
 import io.github.kafkak3s.manifests.nodes.KafkaNode;
 import io.github.kafkak3s.manifests.objects.Container.EnvEntry;
+import io.github.kafkak3s.manifests.shell.ShellText;
 import io.github.kafkak3s.manifests.start.Variable;
 import java.util.LinkedHashMap;
 import java.util.Map;
@@ -67,7 +68,7 @@ final class PodVariables {
    * Kubernetes node name computed by a script.
    */
   String withAddress(String listeners) {
-    return listeners.replace("://<unknown>:", "://" + address + ":");
+    return listeners.replace("://" + ShellText.PLACEHOLDER + ":", "://" + address + ":");
   }
 
   /** Returns the variables that a properties file references through Kafka's config providers. */

@@ -7,6 +7,7 @@ import io.github.kafkak3s.core.kafka.Voter;
 import io.github.kafkak3s.manifests.nodes.KafkaNode;
 import io.github.kafkak3s.manifests.nodes.NodeOption;
 import io.github.kafkak3s.manifests.nodes.OptionOrigin;
+import io.github.kafkak3s.manifests.shell.ShellText;
 import io.github.kafkak3s.manifests.start.ConfigFile;
 import io.github.kafkak3s.manifests.start.Variable;
 import java.util.ArrayList;
@@ -204,7 +205,7 @@ final class ServerFile {
             .flatMap(variable -> variables.get(variable.name())))
         .or(() -> fact.raw().isEmpty() ? Optional.empty() : variables.expanded(fact.raw()))
         .map(variables::withAddress)
-        .filter(text -> !text.contains("<unknown>"))
+        .filter(text -> !text.contains(ShellText.PLACEHOLDER))
         .orElseThrow(() -> new LocalException(
             fact.valuePlace() + ": the value of " + fact.name() + " of pod " + node.podName()
                 + " is not in the bundle, so Kafka cannot be started with it here. Write it"

@@ -224,7 +224,12 @@ final class SharedAddressNetwork implements Network {
   }
 
   @Override
-  public List<String> leftOut() {
+  public List<String> unsimulatedPorts() {
+    return List.of();
+  }
+
+  @Override
+  public List<String> unreachableListeners() {
     return List.of();
   }
 

@@ -132,25 +132,28 @@ public final class RehearsalMessages {
         .orElse("?");
   }
 
-  /** Returns the client statistics as sentences without final punctuation. */
-  static List<String> traffic(Traffic traffic) {
+  /** Summarizes how many records were sent, acknowledged, read and lost. */
+  static String records(Traffic traffic) {
     if (traffic.sent() == 0) {
-      return List.of("no records were written");
+      return "no records were written";
     }
     long waiting = Math.max(0, traffic.sent() - traffic.acknowledged() - traffic.failed());
-    return List.of(
-        "records with acks=all: %s sent, %s acknowledged, %s given up%s; %s read, %s %s"
-            .formatted(
-                NumberFormat.count(traffic.sent()),
-                NumberFormat.count(traffic.acknowledged()),
-                NumberFormat.count(traffic.failed()),
-                waiting == 0
-                    ? ""
-                    : ", " + NumberFormat.count(waiting) + " still waiting at the end",
-                NumberFormat.count(traffic.read()),
-                NumberFormat.count(traffic.lost()),
-                traffic.lost() > 0 ? "LOST though acknowledged" : "lost"),
-        "longest wait for an acknowledgement on one partition: %s, from %s"
+    return "records with acks=all: %s sent, %s acknowledged, %s given up%s; %s read, %s %s"
+        .formatted(
+            NumberFormat.count(traffic.sent()),
+            NumberFormat.count(traffic.acknowledged()),
+            NumberFormat.count(traffic.failed()),
+            waiting == 0 ? "" : ", " + NumberFormat.count(waiting) + " still waiting at the end",
+            NumberFormat.count(traffic.read()),
+            NumberFormat.count(traffic.lost()),
+            traffic.lost() > 0 ? "LOST though acknowledged" : "lost");
+  }
+
+  /** Describes the longest wait for an acknowledgement; empty if no records were sent. */
+  static Optional<String> longestWait(Traffic traffic) {
+    return traffic.sent() == 0
+        ? Optional.empty()
+        : Optional.of("longest wait for an acknowledgement on one partition: %s, from %s"
             .formatted(
                 NumberFormat.time(traffic.longestGap()),
                 NumberFormat.seconds(traffic.longestGapAt())));

@@ -42,7 +42,12 @@ public final class RehearsalPage {
     Map<String, ?> report =
         Map.of("json", RehearsalJson.FILE_NAME, "issues", RehearsalMessages.ISSUES);
     values.put("report", disagreements.isEmpty() ? List.of() : List.of(report));
-    values.put("traffic", String.join("; ", RehearsalMessages.traffic(rehearsal.traffic())));
+    values.put(
+        "traffic",
+        RehearsalMessages.records(rehearsal.traffic())
+            + RehearsalMessages.longestWait(rehearsal.traffic())
+                .map(wait -> "; " + wait)
+                .orElse(""));
     values.put("end", Math.max(1, rehearsal.duration()));
     values.put("rows", new TimelineRows(rehearsal).rows());
     values.put("stall", NumberFormat.time(TimelineRows.STALL));

@@ -157,8 +157,8 @@ public final class RehearsalTable {
   }
 
   private void addTraffic() {
-    RehearsalMessages.traffic(rehearsal.traffic())
-        .forEach(text -> wrap(text.contains("LOST"), "  ", text));
+    wrap(rehearsal.traffic().lost() > 0, "  ", RehearsalMessages.records(rehearsal.traffic()));
+    RehearsalMessages.longestWait(rehearsal.traffic()).ifPresent(text -> wrap(false, "  ", text));
   }
 
   private void addRest() {

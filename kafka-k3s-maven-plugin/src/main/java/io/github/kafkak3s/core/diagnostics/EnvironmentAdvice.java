@@ -3,7 +3,6 @@ package io.github.kafkak3s.core.diagnostics;
 import java.util.Collection;
 import java.util.List;
 import java.util.Optional;
-import java.util.regex.Pattern;
 
 /**
  * Adjusts the help for a finding in a kafka.yaml line shared by several environments, where a fix
@@ -17,14 +16,7 @@ public record EnvironmentAdvice(String file, List<String> environments) {
   public static final EnvironmentAdvice NONE = new EnvironmentAdvice("", List.of());
 
   private static final String OWN = "/environments/";
-  private static final String SHARED = ", since this line also counts for ";
   private static final int MAX_NAMED = 4;
-
-  /**
-   * Matches a Kafka property such as {@code log.retention.ms} or a field such as {@code nodePools}.
-   */
-  private static final Pattern NAME =
-      Pattern.compile("\\b[a-z]+(?:\\.[a-z]+){2,}\\b|\\b[a-z]+[A-Z][A-Za-z]+\\b");
 
   public EnvironmentAdvice {
     environments = List.copyOf(environments);
@@ -53,50 +45,29 @@ public record EnvironmentAdvice(String file, List<String> environments) {
     if (!isAbout(finding) || count >= environments.size()) {
       return finding;
     }
+    String target = count > 1
+        ? names(List.copyOf(affected), count) + " below environments"
+        : "environments." + affected.iterator().next();
     if (!isShared(finding)) {
-      return namesOtherFields(finding)
-          ? finding.withHelp("change environments.%s alone: %s"
-              .formatted(String.join(", ", affected), finding.help()))
-          : finding;
+      // The help may name fields that the environment inherits, and that others share.
+      return finding.help().isEmpty()
+          ? finding
+          : finding.withHelp("change %s alone: %s".formatted(target, finding.help()));
     }
     List<String> others =
         environments.stream().filter(name -> !affected.contains(name)).toList();
-    String help = "change %s%s%s"
-        .formatted(
-            count > 1
-                ? names(List.copyOf(affected), count) + " below environments"
-                : "environments." + affected.iterator().next() + path(finding),
-            SHARED,
-            names(others, environments.size() - count));
+    String help = "change %s, since %s also applies to %s"
+        .formatted(target, field(finding), names(others, environments.size() - count));
     return finding
         .withHelp(finding.help().isEmpty() ? help : help + ": " + finding.help())
-        .withFix(Optional.empty());
+        .withFix(Optional.empty())
+        .inSharedLine();
   }
 
-  /** Returns whether a finding is in a line shared with unaffected environments. */
-  public static boolean affectsOnlySomeEnvironments(Finding finding) {
-    return finding.help().contains(SHARED);
-  }
-
-  /**
-   * Returns whether the help mentions other fields or properties, which all environments may share.
-   */
-  private static boolean namesOtherFields(Finding finding) {
+  /** Returns the dotted path of the finding's field, such as {@code spec.topics.orders}. */
+  private static String field(Finding finding) {
     String pointer = finding.place().pointer();
-    String own = pointer.substring(pointer.lastIndexOf('/') + 1);
-    return NAME.matcher(finding.help()).results().anyMatch(name -> !name.group().equals(own));
-  }
-
-  /**
-   * Returns the parent path of the finding's field if the help mentions that field; otherwise an
-   * empty string.
-   */
-  private static String path(Finding finding) {
-    String pointer = finding.place().pointer();
-    int last = pointer.lastIndexOf('/');
-    return finding.help().contains(pointer.substring(last + 1) + ":")
-        ? pointer.substring(0, last).replace('/', '.').replace("~1", "/").replace("~0", "~")
-        : "";
+    return pointer.substring(1).replace('/', '.').replace("~1", "/").replace("~0", "~");
   }
 
   /** Joins names for a message, with {@code …} if some of the {@code count} names are omitted. */

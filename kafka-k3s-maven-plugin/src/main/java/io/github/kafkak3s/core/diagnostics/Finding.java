@@ -18,6 +18,8 @@ import java.util.Optional;
  * @param cause the id of the rule that reported the root cause; empty if this is the root cause
  * @param fix the automatic edit of kafka.yaml, if the fix is unambiguous
  * @param identity the stable identity, assigned by the linter
+ * @param isInSharedLine whether the source line also applies to environments that do not have this
+ *     finding
  */
 public record Finding(
     Rule rule,
@@ -30,7 +32,8 @@ public record Finding(
     List<Related> related,
     String cause,
     Optional<Fix> fix,
-    Identity identity)
+    Identity identity,
+    boolean isInSharedLine)
     implements Comparable<Finding> {
   /**
    * Identifies a finding across runs.
@@ -67,7 +70,8 @@ public record Finding(
         List.of(),
         "",
         Optional.empty(),
-        Identity.UNKNOWN);
+        Identity.UNKNOWN,
+        false);
   }
 
   // Escape lazily: in runs with thousands of findings, most are only counted.
@@ -92,55 +96,171 @@ public record Finding(
 
   public Finding withSeverity(Severity other) {
     return new Finding(
-        rule, other, impact, place, message, consequence, help, related, cause, fix, identity);
+        rule,
+        other,
+        impact,
+        place,
+        message,
+        consequence,
+        help,
+        related,
+        cause,
+        fix,
+        identity,
+        isInSharedLine);
   }
 
   /** Returns a copy with the given impact. */
   public Finding withImpact(Impact other) {
     return new Finding(
-        rule, severity, other, place, message, consequence, help, related, cause, fix, identity);
+        rule,
+        severity,
+        other,
+        place,
+        message,
+        consequence,
+        help,
+        related,
+        cause,
+        fix,
+        identity,
+        isInSharedLine);
   }
 
   /** Returns a copy with the given message. */
   public Finding withMessage(String other) {
     return new Finding(
-        rule, severity, impact, place, other, consequence, help, related, cause, fix, identity);
+        rule,
+        severity,
+        impact,
+        place,
+        other,
+        consequence,
+        help,
+        related,
+        cause,
+        fix,
+        identity,
+        isInSharedLine);
   }
 
   /** Returns a copy with the given location and related locations. */
   public Finding at(Place other, List<Related> others) {
     return new Finding(
-        rule, severity, impact, other, message, consequence, help, others, cause, fix, identity);
+        rule,
+        severity,
+        impact,
+        other,
+        message,
+        consequence,
+        help,
+        others,
+        cause,
+        fix,
+        identity,
+        isInSharedLine);
   }
 
   /** Returns a copy with the given consequence. */
   public Finding withConsequence(String other) {
     return new Finding(
-        rule, severity, impact, place, message, other, help, related, cause, fix, identity);
+        rule,
+        severity,
+        impact,
+        place,
+        message,
+        other,
+        help,
+        related,
+        cause,
+        fix,
+        identity,
+        isInSharedLine);
   }
 
   /** Returns a copy with the given help text. */
   public Finding withHelp(String other) {
     return new Finding(
-        rule, severity, impact, place, message, consequence, other, related, cause, fix, identity);
+        rule,
+        severity,
+        impact,
+        place,
+        message,
+        consequence,
+        other,
+        related,
+        cause,
+        fix,
+        identity,
+        isInSharedLine);
   }
 
   /** Returns a copy marked as caused by the given rule. An empty id marks it as a root cause. */
   public Finding causedBy(String ruleId) {
     return new Finding(
-        rule, severity, impact, place, message, consequence, help, related, ruleId, fix, identity);
+        rule,
+        severity,
+        impact,
+        place,
+        message,
+        consequence,
+        help,
+        related,
+        ruleId,
+        fix,
+        identity,
+        isInSharedLine);
   }
 
   /** Returns a copy with the given automatic fix. */
   public Finding withFix(Optional<Fix> edit) {
     return new Finding(
-        rule, severity, impact, place, message, consequence, help, related, cause, edit, identity);
+        rule,
+        severity,
+        impact,
+        place,
+        message,
+        consequence,
+        help,
+        related,
+        cause,
+        edit,
+        identity,
+        isInSharedLine);
+  }
+
+  /** Returns a copy for which {@link #isInSharedLine} is true. */
+  Finding inSharedLine() {
+    return new Finding(
+        rule,
+        severity,
+        impact,
+        place,
+        message,
+        consequence,
+        help,
+        related,
+        cause,
+        fix,
+        identity,
+        true);
   }
 
   /** Returns a copy with the given identity. */
   public Finding identifiedAs(Identity other) {
     return new Finding(
-        rule, severity, impact, place, message, consequence, help, related, cause, fix, other);
+        rule,
+        severity,
+        impact,
+        place,
+        message,
+        consequence,
+        help,
+        related,
+        cause,
+        fix,
+        other,
+        isInSharedLine);
   }
 
   /** Orders by file, line and column, so that a list reads in the order of the file. */

@@ -7,9 +7,9 @@ import java.util.Optional;
 
 /** Migration advice for ZooKeeper-only and removed properties. */
 final class RetiredOptions {
-  private static final String REMOVE = "remove it";
+  private static final String REMOVE = "remove";
 
-  /** The rows of the table: name, kind and help text. */
+  /** The rows of the table: name, kind, remedy and help text. */
   private static final List<String[]> ROWS =
       Resources.rows(RetiredOptions.class, "retired-options.tsv");
 
@@ -34,9 +34,9 @@ final class RetiredOptions {
    */
   static OptionStatus status(
       OptionStatus.Status status, Optional<KafkaOption> option, String name, String message) {
-    String help = row(name)[2];
-    Optional<Fix> fix = help.startsWith(REMOVE) ? Optional.of(new Fix.Remove()) : Optional.empty();
-    return new OptionStatus(status, option, message, help, fix);
+    String[] row = row(name);
+    Optional<Fix> fix = row[2].equals(REMOVE) ? Optional.of(new Fix.Remove()) : Optional.empty();
+    return new OptionStatus(status, option, message, row[3], fix);
   }
 
   private static String[] row(String name) {
@@ -45,6 +45,6 @@ final class RetiredOptions {
         return row;
       }
     }
-    return new String[] {name, "-", REMOVE};
+    return new String[] {name, "-", REMOVE, "remove it"};
   }
 }

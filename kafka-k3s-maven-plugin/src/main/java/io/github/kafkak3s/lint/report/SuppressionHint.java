@@ -1,6 +1,5 @@
 package io.github.kafkak3s.lint.report;
 
-import io.github.kafkak3s.core.diagnostics.EnvironmentAdvice;
 import io.github.kafkak3s.core.diagnostics.Finding;
 import io.github.kafkak3s.core.diagnostics.InputRules;
 import io.github.kafkak3s.core.diagnostics.Place;
@@ -34,7 +33,7 @@ public final class SuppressionHint {
         // An unused suppression should be removed, not suppressed.
         .filter(finding -> !finding.rule().equals(InputRules.UNUSED_SUPPRESSION))
         // A comment would also suppress the finding in the other environments.
-        .filter(finding -> !EnvironmentAdvice.affectsOnlySomeEnvironments(finding))
+        .filter(finding -> !finding.isInSharedLine())
         .map(finding -> line(finding, prefix))
         .distinct()
         .limit(MAX_LINES)

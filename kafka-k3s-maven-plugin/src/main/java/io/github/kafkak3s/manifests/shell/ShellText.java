@@ -10,6 +10,9 @@ import java.util.Optional;
  * part represents any number of lines.
  */
 public final class ShellText {
+  /** The placeholder for an unknown part in {@link #toString}. */
+  public static final String PLACEHOLDER = "<unknown>";
+
   /** The marker for an unknown part. Shell strings cannot contain NUL. */
   static final char GAP = '\0';
 
@@ -137,6 +140,6 @@ public final class ShellText {
   /** Returns the text with {@code <unknown>} for each unknown part. */
   @Override
   public String toString() {
-    return shown("<unknown>");
+    return shown(PLACEHOLDER);
   }
 }

@@ -6,6 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.github.kafkak3s.brokers.local.LocalSettings.Addressing;
 import io.github.kafkak3s.manifests.ManifestModel;
+import io.github.kafkak3s.manifests.objects.Workload;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
@@ -46,7 +47,12 @@ class ProvisionerTest {
         bundle.clusters().get(0),
         LocalBundles.jars("4.3.1"),
         new LocalSettings(directory, Addressing.OWN_PORTS, Optional.empty(), true))) {
-      assertTrue(cluster.leftOut().stream().noneMatch(each -> each.contains("Job")));
+      Workload deployment =
+          bundle.workloads().stream().filter(Provisioner::isRunBy).findFirst().orElseThrow();
+      String name = deployment.object().displayName();
+      assertTrue(
+          cluster.leftOut().stream().noneMatch(each -> each.contains(name)),
+          cluster.leftOut().toString());
       LocalBundles.startAndAwaitReady(cluster);
       Provisioner provisioner = Provisioner.start(bundle, cluster).orElseThrow();
       long end = System.nanoTime() + TimeUnit.SECONDS.toNanos(120);

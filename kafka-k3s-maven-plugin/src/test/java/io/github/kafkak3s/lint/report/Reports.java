@@ -81,7 +81,8 @@ final class Reports {
             "KK9001",
             Optional.empty(),
             new Finding.Identity(
-                "apps StatefulSet kafka/kafka", "/spec/x~1y", "0123456789abcdef0123456789abcdef")),
+                "apps StatefulSet kafka/kafka", "/spec/x~1y", "0123456789abcdef0123456789abcdef"),
+            false),
         new Finding(GRACE, WARNING, place, NASTY, "")
             .identifiedAs(new Finding.Identity(
                 "apps StatefulSet kafka/kafka", "/spec", "1123456789abcdef0123456789abcdef")),

@@ -4,6 +4,7 @@ import io.github.kafkak3s.core.kafka.KafkaImage;
 import io.github.kafkak3s.manifests.ManifestModel;
 import io.github.kafkak3s.manifests.nodes.FormatCommand;
 import io.github.kafkak3s.manifests.nodes.KafkaNode;
+import io.github.kafkak3s.manifests.shell.ShellText;
 import java.util.ArrayList;
 import java.util.LinkedHashSet;
 import java.util.List;
@@ -17,7 +18,6 @@ import java.util.stream.Collectors;
 
 /** Collects the SCRAM users that the format step must create (KIP-900), by mechanism. */
 final class ScramUsers {
-  private static final String UNKNOWN = "<unknown>";
   private static final Pattern ADDED =
       Pattern.compile("(SCRAM-SHA-(?:256|512))=\\[.*?\\bname=([^,\\]\\[]+)");
 
@@ -53,7 +53,7 @@ final class ScramUsers {
     Map<String, Set<String>> written = new TreeMap<>();
     for (String word : node.format().arguments()) {
       Matcher matcher = ADDED.matcher(word);
-      if (matcher.find() && !matcher.group(2).contains(UNKNOWN)) {
+      if (matcher.find() && !matcher.group(2).contains(ShellText.PLACEHOLDER)) {
         written
             .computeIfAbsent(matcher.group(1), key -> new LinkedHashSet<>())
             .add(matcher.group(2).trim());
@@ -70,7 +70,8 @@ final class ScramUsers {
     return format.by() == FormatCommand.By.UNKNOWN
         || format.by() == FormatCommand.By.IMAGE && node.image() == KafkaImage.BITNAMI
         || format.arguments().stream()
-            .anyMatch(word -> word.contains(UNKNOWN) && !ADDED.matcher(word).find())
+            .anyMatch(word ->
+                word.contains(ShellText.PLACEHOLDER) && !ADDED.matcher(word).find())
         || bundle.hasScriptWith("kafka-configs", "SCRAM-");
   }
 

@@ -1,0 +1,37 @@
+package io.github.kafkak3s.core.diagnostics;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import java.util.List;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/** Tests that the advice depends on a finding's location, not on the wording of its help. */
+class EnvironmentAdviceHelpTest {
+  private static final EnvironmentAdvice ADVICE =
+      new EnvironmentAdvice("kafka.yaml", List.of("dev", "prod"));
+
+  private static Finding adviseDev(String pointer, String help) {
+    Place place = new Place("kafka.yaml", 1, 1, pointer);
+    return ADVICE.of(new Finding(InputRules.WRONG_TYPE, place, "message", help), List.of("dev"), 1);
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"set log.dirs", "set log.retention.ms", "change nodePools", "add tls"})
+  void limitsHelpToTheEnvironmentThatOwnsTheLine(String help) {
+    Finding advised = adviseDev("/environments/dev/spec/version", help);
+    assertEquals("change environments.dev alone: " + help, advised.help());
+    assertFalse(advised.isInSharedLine());
+  }
+
+  @Test
+  void namesSharedFieldAndUnaffectedEnvironments() {
+    Finding advised = adviseDev("/spec/config/log.dirs", "");
+    assertEquals(
+        "change environments.dev, since spec.config.log.dirs also applies to prod", advised.help());
+    assertTrue(advised.withSeverity(Severity.INFO).isInSharedLine());
+  }
+}
