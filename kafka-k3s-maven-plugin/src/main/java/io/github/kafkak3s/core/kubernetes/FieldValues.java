@@ -19,6 +19,7 @@ import java.util.regex.Pattern;
 public final class FieldValues {
   private static final String RESOURCE = "values.txt";
   private static final Pattern NUMBER = Pattern.compile("-?[0-9]{1,18}");
+  private static final Pattern OCTAL = Pattern.compile("0[0-7]+");
 
   /**
    * The constraints on one field.
@@ -48,7 +49,7 @@ public final class FieldValues {
         return Optional.empty();
       }
       // YAML 1.1 octal, as used for file modes such as 0755.
-      int radix = value.matches("0[0-7]+") ? 8 : 10;
+      int radix = OCTAL.matcher(value).matches() ? 8 : 10;
       long number = Long.parseLong(value, radix);
       if (min <= number && number <= max) {
         return Optional.empty();

@@ -7,6 +7,7 @@ import java.util.ArrayList;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Set;
+import java.util.regex.Pattern;
 
 /**
  * The files and directories that a kustomization references.
@@ -17,6 +18,10 @@ import java.util.Set;
  * @param data the generator inputs, whose content becomes a ConfigMap or Secret
  */
 public record KustomizeFiles(Set<String> included, Set<String> auxiliary, Set<String> data) {
+  /** Matches a Git repository that is written without a URL scheme. */
+  private static final Pattern REPOSITORY =
+      Pattern.compile("(?s)[\\w-]++\\.[\\w.-]++/.*(?://|\\?).*|github\\.com/.*");
+
   private static final List<String> AUXILIARY_FIELDS = List.of(
       "configurations",
       "crds",
@@ -74,8 +79,7 @@ public record KustomizeFiles(Set<String> included, Set<String> auxiliary, Set<St
 
   /** Returns whether a path refers to a remote repository or file. */
   static boolean isRemote(String path) {
-    return path.contains(":")
-        || path.matches("(?s)[\\w-]++\\.[\\w.-]++/.*(?://|\\?).*|github\\.com/.*");
+    return path.contains(":") || REPOSITORY.matcher(path).matches();
   }
 
   private static void add(String directory, YamlNode item, Set<String> names) {

@@ -203,9 +203,13 @@ public record Workload(
   }
 
   public Optional<YamlMap> volume(String name) {
-    return volumes().stream()
-        .filter(volume -> volume.textAt("name").equals(name))
-        .findFirst();
+    for (YamlNode volume : podSpec().itemsAt("volumes")) {
+      if (volume instanceof YamlMap map && map.textAt("name").equals(name)) {
+        // A volume claim template replaces a volume of the same name.
+        return claim(name).isPresent() ? Optional.empty() : Optional.of(map);
+      }
+    }
+    return Optional.empty();
   }
 
   /**
