@@ -3,6 +3,7 @@ package io.github.kafkak3s.mojo;
 import io.github.kafkak3s.compiler.Compilation;
 import io.github.kafkak3s.compiler.cluster.Cluster;
 import io.github.kafkak3s.compiler.secrets.SecretDirectory;
+import io.github.kafkak3s.compiler.secrets.UserCertificates;
 import io.github.kafkak3s.core.yaml.YamlSource;
 import io.github.kafkak3s.manifests.bundle.Bundle;
 import java.io.File;
@@ -23,10 +24,15 @@ import org.apache.maven.plugins.annotations.Parameter;
  * Creates the Secrets that a cluster with {@code tls} needs and that must stay out of Git: the
  * broker certificate, and a password or certificate with a complete {@code client.properties} for
  * each user. Writes them as manifests that only you can read, and prints how to apply or seal them.
- * Never overwrites files. Does not require a Maven project.
+ * Never replaces a password or a key. With cert-manager, it copies the issuer's CA into the users'
+ * Secrets, or writes a Certificate for each {@code mutual-tls} user. Does not require a Maven
+ * project.
  */
 @Mojo(name = "secrets", requiresProject = false, threadSafe = true)
 public final class SecretsMojo extends AbstractClusterMojo {
+  private static final String NO_USERS =
+      " needs no Secret from this goal: it has no users, and cert-manager issues its certificate";
+
   /**
    * The directory for the Secrets. Each cluster or environment gets its own subdirectory. Default:
    * {@code kafka-k3s/secrets} in the project's build directory, or in {@code target} if there is no
@@ -97,12 +103,49 @@ public final class SecretsMojo extends AbstractClusterMojo {
       return;
     }
     try {
-      printResult(files, directory.complete());
+      if (UserCertificates.areIssued(files.cluster().security().orElseThrow())) {
+        writeUserCertificates(files);
+      } else {
+        printResult(files, directory.complete());
+      }
+      printNamespaces(files.cluster(), directory.otherNamespaces());
     } catch (IOException e) {
       failures.add("Cannot write Secrets to " + shown + ": " + YamlSource.reason(e));
     } catch (GeneralSecurityException e) {
       failures.add("No Secret was written to %s: %s. %s"
           .formatted(shown, e.getMessage(), fetchInstructions(files, isEmpty)));
+    }
+  }
+
+  private void writeUserCertificates(LocalSecrets files) throws IOException {
+    UserCertificates certificates = new UserCertificates(files.cluster());
+    List<String> written = certificates.write(files.path());
+    if (written.isEmpty()) {
+      getLog().info(files.cluster().directory() + NO_USERS);
+      return;
+    }
+    String shown = files.displayName();
+    getLog().info("Wrote to " + shown + ": " + String.join(", ", written));
+    getLog()
+        .info("Each file has a user's client settings, and the Certificate for which cert-manager"
+            + " adds the key. The files are not confidential. To apply them: kubectl apply -f "
+            + RepairCommand.quoted(shown));
+    for (String namespace : certificates.namespacesWithoutIssuer()) {
+      getLog()
+          .warn("The issuer signs only in namespace " + files.cluster().namespace()
+              + ", so the users in namespace " + namespace
+              + " get no certificate. Use a ClusterIssuer");
+    }
+  }
+
+  private void printNamespaces(Cluster cluster, List<String> others) {
+    getLog()
+        .info("If kubectl answers that namespace " + cluster.namespace()
+            + " is not found, apply the manifests first, or let Argo CD or Flux do it");
+    for (String namespace : others) {
+      getLog()
+          .info("The manifests do not create the clients' namespace " + namespace
+              + ". If it does not exist: kubectl create namespace " + namespace);
     }
   }
 
@@ -129,8 +172,7 @@ public final class SecretsMojo extends AbstractClusterMojo {
           + " it stops this goal from creating a second CA on another computer");
     }
     if (result.written().isEmpty() && result.kept().isEmpty()) {
-      log.info(cluster.directory() + " needs no Secret from this goal: cert-manager issues the"
-          + " certificates. Create a Certificate for each user, with its name as commonName");
+      log.info(cluster.directory() + NO_USERS);
       return;
     }
     if (result.written().isEmpty()) {
@@ -142,8 +184,12 @@ public final class SecretsMojo extends AbstractClusterMojo {
       log.info("To create all missing Secrets, for example after the namespace was deleted:"
           + " kubectl create -f " + RepairCommand.quoted(shown));
     }
-    log.info("If kubectl answers that namespace " + cluster.namespace()
-        + " is not found, apply the manifests first, or let Argo CD or Flux do it");
+    if (result.lacksCa()) {
+      log.warn("The issuer's CA certificate is not in " + shown + ", so new Secrets lack ca.crt."
+          + " When cert-manager has issued the broker certificate, fetch the CA, and run this goal"
+          + " again to add it:");
+      log.warn("  " + files.directory(false).fetchCaCommand(RepairCommand.quoted(shown)));
+    }
   }
 
   private void printWritten(LocalSecrets files, SecretDirectory.Result result, String certificate) {
@@ -160,7 +206,7 @@ public final class SecretsMojo extends AbstractClusterMojo {
         .map(name -> "kubectl create -f " + file.apply(name) + " && ")
         .orElse("");
     log.info("To create them in the cluster: " + authority + "kubectl create -f " + all);
-    if (!result.kept().isEmpty()) {
+    if (result.newAuthority().isEmpty()) {
       log.info("To replace existing ones: kubectl replace -f " + all);
     }
     log.info("Or encrypt each for Git, and list it under extraManifests:");

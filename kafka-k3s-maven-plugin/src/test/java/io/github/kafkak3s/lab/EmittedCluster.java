@@ -112,6 +112,7 @@ public final class EmittedCluster implements AutoCloseable {
           beforeDomain,
           node.podName(),
           cluster.bootstrapHost(),
+          cluster.bootstrapHost().replaceFirst("\\.svc\\..*", ".svc"),
           cluster.bootstrapHost().split("\\.")[0],
           former));
     }

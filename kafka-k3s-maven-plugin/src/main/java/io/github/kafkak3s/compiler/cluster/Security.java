@@ -26,7 +26,12 @@ public record Security(
    * @param kind {@code Issuer}, {@code ClusterIssuer} or an external issuer's kind
    * @param name the issuer's name
    */
-  public record Issuer(String group, String kind, String name) {}
+  public record Issuer(String group, String kind, String name) {
+    /** Returns whether the issuer signs only in its own namespace. */
+    public boolean isNamespaced() {
+      return !kind.contains("Cluster");
+    }
+  }
 
   /** Returns whether clients authenticate, which also enables the authorizer. */
   public boolean isAuthorized() {

@@ -4,12 +4,13 @@ import io.fabric8.kubernetes.api.model.GenericKubernetesResource;
 import io.github.kafkak3s.compiler.cluster.Cluster;
 import io.github.kafkak3s.compiler.cluster.Security;
 import io.github.kafkak3s.compiler.cluster.User;
+import io.github.kafkak3s.manifests.bundle.CanonicalOrder;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 
 /** Renders cert-manager Certificates, leaving the lifetime to cert-manager and the issuer. */
-final class CertificateRenderer {
+public final class CertificateRenderer {
 
   private CertificateRenderer() {}
 
@@ -29,6 +30,24 @@ final class CertificateRenderer {
   static GenericKubernetesResource ofUser(Cluster cluster, Security security, String user) {
     Map<String, Object> spec = new LinkedHashMap<>(Map.of("usages", List.of("client auth")));
     return render(cluster, security, User.secretName(cluster.name(), user), user, spec);
+  }
+
+  /**
+   * Returns the Certificate of an application. Its Secret also has the key and the certificate in
+   * one file, which Kafka's Java client requires of a PEM keystore.
+   */
+  public static Map<String, Object> ofClient(Cluster cluster, String user, String namespace) {
+    Map<String, Object> spec = new LinkedHashMap<>();
+    spec.put("usages", List.of("client auth"));
+    spec.put("additionalOutputFormats", List.of(Map.of("type", "CombinedPEM")));
+    GenericKubernetesResource certificate = render(
+        cluster,
+        cluster.security().orElseThrow(),
+        User.secretName(cluster.name(), user),
+        user,
+        spec);
+    certificate.getMetadata().setNamespace(namespace);
+    return CanonicalOrder.of(ObjectTree.of(certificate));
   }
 
   private static GenericKubernetesResource render(

@@ -28,7 +28,7 @@ final class ClusterSecrets {
   static final String KEY = "tls.key";
   private static final String TLS = "kubernetes.io/tls";
 
-  /** The path at which applications mount the CA certificate when cert-manager issues it. */
+  /** The path at which clients must mount the CA certificate if their Secret does not have it. */
   private static final String MOUNTED_CA = "/etc/kafka-ca/ca.crt";
 
   private final Cluster cluster;
@@ -75,6 +75,12 @@ final class ClusterSecrets {
         .formatted(cluster.namespace(), String.join(" ", names));
   }
 
+  /** Returns the kubectl command that prints the CA certificate of the running cluster. */
+  String kubectlGetCa() {
+    return "kubectl -n %s get secret %s -o 'go-template={{index .data \"%s\" | base64decode}}'"
+        .formatted(cluster.namespace(), nodeSecretName(), CA);
+  }
+
   /** Returns the manifest of the CA Secret. */
   String manifest(Authority authority) throws GeneralSecurityException {
     return secret(caSecretName(), TLS, pair(authority.identity()));
@@ -104,8 +110,7 @@ final class ClusterSecrets {
     if (security.authentication() == Authentication.NONE) {
       names.add(clientName());
     }
-    // With mutual-tls and cert-manager, cert-manager issues the user Secrets.
-    if (needsOwnCa() || security.authentication() != Authentication.MUTUAL_TLS) {
+    if (!UserCertificates.areIssued(security)) {
       security
           .presentUsers()
           .forEach(user -> names.add(User.secretName(cluster.name(), user.name())));
@@ -141,24 +146,27 @@ final class ClusterSecrets {
    *
    * @param name a name from {@link #names}
    * @param authority the CA that signs its certificates; empty if cert-manager does
+   * @param issuerCa the CA certificates of cert-manager's issuer as PEM, if they are known
    * @param ownPassword the user's password; empty to generate a random password
    * @return the manifest
    */
-  String manifest(String name, Optional<Authority> authority, Optional<String> ownPassword)
+  String manifest(
+      String name,
+      Optional<Authority> authority,
+      Optional<String> issuerCa,
+      Optional<String> ownPassword)
       throws GeneralSecurityException {
     if (name.equals(security.secretName())) {
       return nodes(authority.orElseThrow());
     }
     Map<String, String> data = new LinkedHashMap<>();
-    Map<String, String> client = new LinkedHashMap<>();
-    Listener inside = cluster.mostSecureListener(Listener.Purpose.CLIENTS);
-    client.put("bootstrap.servers", cluster.bootstrapHost() + ":" + inside.port());
-    client.put("security.protocol", "SSL");
-    if (authority.isPresent()) {
-      data.put(CA, Identity.pem(authority.get().certificate()));
-      client.putAll(Identity.trustOptions(authority.get().certificate()));
+    Map<String, String> client = connectionOptions();
+    Optional<String> trusted =
+        authority.isPresent() ? Optional.of(Identity.pem(authority.get().certificate())) : issuerCa;
+    if (trusted.isPresent()) {
+      data.put(CA, trusted.get());
+      client.put("ssl.truststore.certificates", trusted.get());
     } else {
-      client.put("ssl.truststore.type", "PEM");
       client.put("ssl.truststore.location", MOUNTED_CA);
     }
     String type = "Opaque";
@@ -180,6 +188,33 @@ final class ClusterSecrets {
       }
     }
     data.putAll(new ClientOptions(client).files(""));
+    data.putAll(externalFiles(client));
+    return secret(name, type, data);
+  }
+
+  /** Returns the properties that every client has, in a map that the caller may modify. */
+  Map<String, String> connectionOptions() {
+    Listener inside = cluster.mostSecureListener(Listener.Purpose.CLIENTS);
+    Map<String, String> client = new LinkedHashMap<>();
+    client.put("bootstrap.servers", bootstrapAddress(inside));
+    client.put("security.protocol", "SSL");
+    client.put("ssl.truststore.type", "PEM");
+    return client;
+  }
+
+  /**
+   * Returns the bootstrap address without the cluster domain. With {@code ndots:5}, the full name
+   * is first tried in the Kubernetes node's search domains, where musl (Alpine) may give up. The
+   * cluster domain precedes those domains in the search list.
+   */
+  private String bootstrapAddress(Listener listener) {
+    return "%s-bootstrap.%s.svc:%s".formatted(cluster.name(), cluster.namespace(), listener.port());
+  }
+
+  /** Returns a client's files for the external listeners that accept its credentials. */
+  Map<String, String> externalFiles(Map<String, String> client) {
+    Listener inside = cluster.mostSecureListener(Listener.Purpose.CLIENTS);
+    Map<String, String> data = new LinkedHashMap<>();
     for (Listener listener : cluster.listenersFor(Listener.Purpose.EXTERNAL)) {
       if (listener.authentication() == inside.authentication()) {
         Exposure exposure = listener.exposure().orElseThrow();
@@ -192,7 +227,7 @@ final class ClusterSecrets {
         data.putAll(new ClientOptions(options).files(listener.portName()));
       }
     }
-    return secret(name, type, data);
+    return data;
   }
 
   /** Adds OAuth client files for users that also have a password. */
@@ -202,7 +237,7 @@ final class ClusterSecrets {
         .findFirst()
         .ifPresent(listener -> {
           Map<String, String> options = new LinkedHashMap<>(client);
-          options.put("bootstrap.servers", cluster.bootstrapHost() + ":" + listener.port());
+          options.put("bootstrap.servers", bootstrapAddress(listener));
           options.putAll(security.oauth().orElseThrow().client(user));
           data.putAll(new ClientOptions(options).files("oauth"));
         });
@@ -247,6 +282,6 @@ final class ClusterSecrets {
   }
 
   private String secret(String name, String type, Map<String, String> data) {
-    return SecretManifest.write(cluster.namespace(), name, cluster.name(), type, data);
+    return SecretManifest.write(cluster.namespace(), name, cluster.name(), Optional.of(type), data);
   }
 }

@@ -56,7 +56,7 @@ public record ForwardedClient(ClientOptions client, Map<String, String> tls) {
       }
       trust(tls, secret, cluster.security().orElseThrow(), secrets);
       if (listener.requiresCertificate()) {
-        authenticate(tls, secret);
+        authenticate(tls, name, secret);
       }
     }
     client.put(
@@ -101,14 +101,25 @@ public record ForwardedClient(ClientOptions client, Map<String, String> tls) {
     }
   }
 
-  /** Adds the client certificate from a cert-manager Secret, which has no client properties. */
-  private static void authenticate(Map<String, String> tls, String secret) {
-    if (!tls.containsKey("ssl.keystore.key")) {
-      tls.put("ssl.keystore.type", "PEM");
-      SecretManifest.read(secret, ClusterSecrets.CERTIFICATE)
-          .ifPresent(text -> tls.put("ssl.keystore.certificate.chain", text));
-      SecretManifest.read(secret, ClusterSecrets.KEY)
-          .ifPresent(text -> tls.put("ssl.keystore.key", text));
+  /** Adds the client certificate that cert-manager wrote, which the client properties lack. */
+  private static void authenticate(Map<String, String> tls, String name, String secret)
+      throws IOException {
+    if (tls.containsKey("ssl.keystore.key")) {
+      return;
     }
+    Optional<String> chain = SecretManifest.read(secret, ClusterSecrets.CERTIFICATE);
+    Optional<String> key = SecretManifest.read(secret, ClusterSecrets.KEY);
+    if (chain.isEmpty() || key.isEmpty()) {
+      throw new IOException("the Secret " + name + " has no certificate yet\n  help: check"
+          + " why cert-manager does not issue it: kubectl get certificaterequest -A -o wide");
+    }
+    if (!key.get().contains("BEGIN PRIVATE KEY")) {
+      throw new IOException("the key in the Secret " + name + " is not in PKCS#8 format, which"
+          + " Java requires\n  help: set privateKey: {encoding: PKCS8} in its Certificate");
+    }
+    tls.remove("ssl.keystore.location");
+    tls.put("ssl.keystore.type", "PEM");
+    tls.put("ssl.keystore.certificate.chain", chain.get());
+    tls.put("ssl.keystore.key", key.get());
   }
 }

@@ -39,6 +39,8 @@ public final class SecretDirectory {
    * @param isCommittable whether the public CA certificate was written and should be committed
    * @param untrusted existing Secrets that trust a different CA
    * @param inconsistent existing Secrets whose client files contain a different password
+   * @param lacksCa whether the client Secrets have no CA certificate, because the CA of the
+   *     cert-manager issuer has not been fetched
    */
   public record Result(
       List<String> written,
@@ -46,7 +48,8 @@ public final class SecretDirectory {
       Optional<String> newAuthority,
       boolean isCommittable,
       List<String> untrusted,
-      List<String> inconsistent) {}
+      List<String> inconsistent,
+      boolean lacksCa) {}
 
   /**
    * Creates a handle for a cluster's Secret directory.
@@ -74,6 +77,11 @@ public final class SecretDirectory {
     return committed.isInUse() && isEmpty() && !Files.exists(path.resolve(FETCHED));
   }
 
+  /** Returns the other namespaces that get a copy of a user's Secret. */
+  public List<String> otherNamespaces() {
+    return secrets.copies().values().stream().distinct().toList();
+  }
+
   /** Creates the directory if needed, with owner-only permissions and ignored by Git. */
   public void create() throws IOException {
     PrivateDirectory.at(path);
@@ -89,8 +97,18 @@ public final class SecretDirectory {
   }
 
   /**
-   * Generates the missing Secrets and completes password-only Secrets. All other Secrets are left
-   * unchanged.
+   * Returns the command that fetches the CA certificate of the cert-manager issuer into this
+   * directory.
+   *
+   * @param shown the directory path, quoted for a shell
+   */
+  public String fetchCaCommand(String shown) {
+    return secrets.kubectlGetCa() + " > " + shown + "/" + ClusterSecrets.CA;
+  }
+
+  /**
+   * Generates the missing Secrets, and completes Secrets that have only a password or lack the CA
+   * of the cert-manager issuer. All other Secrets are left unchanged.
    *
    * @throws GeneralSecurityException if the cluster's existing Secrets have not been fetched, or
    *     the CA cannot sign
@@ -111,10 +129,12 @@ public final class SecretDirectory {
               : "the cluster has users, and their passwords are not there");
     }
     importFetched(directory);
+    Optional<String> issuerCa =
+        secrets.needsOwnCa() ? Optional.empty() : new IssuerAuthority(directory).read();
     List<String> missing = new ArrayList<>();
     List<String> kept = new ArrayList<>();
     for (String name : secrets.names()) {
-      (exists(name) ? kept : missing).add(name);
+      (exists(name) && !lacks(name, issuerCa) ? kept : missing).add(name);
     }
     Optional<String> newAuthority = Optional.empty();
     Optional<Authority> authority = Optional.empty();
@@ -140,17 +160,37 @@ public final class SecretDirectory {
       }
     }
     for (String name : missing) {
-      Optional<String> password = ownPassword(name);
-      String text = secrets.manifest(name, authority, password);
-      if (password.isPresent()) {
-        directory.replace(name + SUFFIX, text);
+      if (Files.exists(file(name))) {
+        directory.replace(
+            name + SUFFIX, secrets.manifest(name, authority, issuerCa, password(text(name))));
       } else {
-        directory.create(name + SUFFIX, text);
+        directory.create(
+            name + SUFFIX, secrets.manifest(name, authority, issuerCa, Optional.empty()));
       }
     }
     copy(directory, missing);
     return new Result(
-        missing, kept, newAuthority, isCommittable, untrusted(kept, authority), inconsistent(kept));
+        missing,
+        kept,
+        newAuthority,
+        isCommittable,
+        untrusted(kept, authority),
+        inconsistent(kept),
+        !secrets.needsOwnCa() && issuerCa.isEmpty() && !secrets.names().isEmpty());
+  }
+
+  /**
+   * Returns whether a Secret must be rewritten to get the issuer's CA. A Secret that is encrypted,
+   * or whose password would be lost, is never rewritten.
+   */
+  private boolean lacks(String name, Optional<String> issuerCa) throws IOException {
+    if (issuerCa.isEmpty()) {
+      return false;
+    }
+    String text = text(name);
+    return SecretManifest.client(text).containsKey("bootstrap.servers")
+        && (!secrets.hasPassword(name) || password(text).isPresent())
+        && !SecretManifest.read(text, ClusterSecrets.CA).equals(issuerCa);
   }
 
   /**
@@ -187,6 +227,8 @@ public final class SecretDirectory {
     if (secrets.needsOwnCa()) {
       names.add(0, secrets.caSecretName());
       requireSameAuthority(found.getOrDefault(secrets.caSecretName(), ""));
+    } else {
+      new IssuerAuthority(directory).importFrom(found.getOrDefault(secrets.nodeSecretName(), ""));
     }
     for (String name : names) {
       if (found.containsKey(name) && !Files.exists(file(name))) {

@@ -26,15 +26,18 @@ final class SecretManifest {
   private SecretManifest() {}
 
   static String write(
-      String namespace, String name, String cluster, String type, Map<String, String> data) {
+      String namespace,
+      String name,
+      String cluster,
+      Optional<String> type,
+      Map<String, String> data) {
     Map<String, Object> metadata = Json.object(
         "name", name, "namespace", namespace, "labels", Map.of("kafka-k3s/cluster", cluster));
-    return YamlWriter.write(Json.object(
-        "apiVersion", "v1",
-        "kind", "Secret",
-        "metadata", metadata,
-        "type", type,
-        "stringData", data));
+    Map<String, Object> secret = new LinkedHashMap<>(
+        Json.object("apiVersion", "v1", "kind", "Secret", "metadata", metadata));
+    type.ifPresent(each -> secret.put("type", each));
+    secret.put("stringData", data);
+    return YamlWriter.write(secret);
   }
 
   /**

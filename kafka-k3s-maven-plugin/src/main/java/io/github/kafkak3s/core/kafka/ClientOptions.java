@@ -79,6 +79,10 @@ public record ClientOptions(Map<String, String> java) {
     java.forEach((name, value) -> {
       if (name.equals(LOGIN)) {
         options.putAll(login(value));
+      } else if (name.equals("ssl.keystore.location")) {
+        // A PEM keystore has the key and the certificate in one file.
+        options.put("ssl.certificate.location", value);
+        options.put("ssl.key.location", value);
       } else if (!LIBRDKAFKA.getOrDefault(name, name).isEmpty()) {
         options.put(LIBRDKAFKA.getOrDefault(name, name), value);
       }

@@ -37,7 +37,8 @@ class ClientPropertiesTest {
   }
 
   private String secret(Cluster cluster, String name) throws Exception {
-    return new ClusterSecrets(cluster).manifest(name, Optional.of(authority), Optional.empty());
+    return new ClusterSecrets(cluster)
+        .manifest(name, Optional.of(authority), Optional.empty(), Optional.empty());
   }
 
   /** Returns the producer config parsed from a Secret's client file. */
@@ -111,7 +112,7 @@ class ClientPropertiesTest {
       Cluster cluster, Map<String, ?> client, String clientAuth, String user, String... outside)
       throws Exception {
     List<String> hosts = new ArrayList<>(List.of(outside));
-    hosts.addAll(List.of("orders-bootstrap", cluster.bootstrapHost()));
+    hosts.addAll(List.of("orders-bootstrap", "orders-bootstrap.shop.svc", cluster.bootstrapHost()));
     cluster.pools().get(0).nodes().forEach(node -> hosts.add(node.host()));
     try (SslFactory nodes = nodes(cluster, clientAuth)) {
       for (String host : hosts) {

@@ -153,7 +153,8 @@ class SecretDirectoryTest {
             Optional.empty(),
             false,
             List.of(),
-            List.of()),
+            List.of(),
+            false),
         complete(cluster));
     assertEquals(before, texts());
   }
@@ -342,7 +343,7 @@ class SecretDirectoryTest {
             .written());
     assertEquals(
         new SecretDirectory.Result(
-            List.of(), List.of(), Optional.empty(), false, List.of(), List.of()),
+            List.of(), List.of(), Optional.empty(), false, List.of(), List.of(), false),
         complete(SecuredCluster.with(tls, "authentication: mutual-tls", users)));
   }
 }

@@ -1,0 +1,96 @@
+package io.github.kafkak3s.compiler.secrets;
+
+import io.github.kafkak3s.compiler.cluster.Cluster;
+import io.github.kafkak3s.compiler.cluster.Metrics;
+import io.github.kafkak3s.compiler.cluster.Security;
+import io.github.kafkak3s.compiler.cluster.User;
+import io.github.kafkak3s.compiler.render.CertificateRenderer;
+import io.github.kafkak3s.compiler.spec.Authentication;
+import io.github.kafkak3s.core.certificates.PrivateDirectory;
+import io.github.kafkak3s.core.kafka.ClientOptions;
+import io.github.kafkak3s.core.yaml.YamlWriter;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+
+/**
+ * The manifests of users whose client certificates cert-manager issues: for each user a Secret with
+ * the client files, and a Certificate that makes cert-manager add the key, the certificate and the
+ * CA to that Secret. cert-manager preserves the other keys of an existing Secret.
+ *
+ * <p>The manifests contain nothing confidential. They are not part of the bundle, because a
+ * client's namespace may not exist yet or may belong to another team.
+ */
+public record UserCertificates(Cluster cluster) {
+  /** The directory at which clients mount their Secret. */
+  private static final String MOUNT_PATH = "/etc/kafka-client/";
+
+  /** The key under which cert-manager writes the private key and the certificate as one file. */
+  private static final String COMBINED = "tls-combined.pem";
+
+  /** Returns whether cert-manager issues the certificates of the cluster's users. */
+  public static boolean areIssued(Security security) {
+    return security.issuer().isPresent() && security.authentication() == Authentication.MUTUAL_TLS;
+  }
+
+  /** Writes one file for each user and namespace, and returns the file names. */
+  public List<String> write(Path path) throws IOException {
+    PrivateDirectory directory = PrivateDirectory.at(path);
+    Map<String, String> files = new LinkedHashMap<>();
+    for (User user : users()) {
+      String name = User.secretName(cluster.name(), user.name()) + ".yaml";
+      files.put(name, manifest(user, cluster.namespace()));
+      otherNamespace(user)
+          .ifPresent(namespace -> files.put(namespace + "_" + name, manifest(user, namespace)));
+    }
+    for (Map.Entry<String, String> file : files.entrySet()) {
+      directory.replace(file.getKey(), file.getValue());
+    }
+    return new ArrayList<>(files.keySet());
+  }
+
+  /** Returns the users' namespaces in which the issuer cannot sign, because it is namespaced. */
+  public List<String> namespacesWithoutIssuer() {
+    return cluster.security().flatMap(Security::issuer).orElseThrow().isNamespaced()
+        ? users().stream()
+            .flatMap(user -> otherNamespace(user).stream())
+            .distinct()
+            .toList()
+        : List.of();
+  }
+
+  /** Returns the users, except for the exporter, whose Certificate is in the bundle. */
+  private List<User> users() {
+    return cluster.security().orElseThrow().presentUsers().stream()
+        .filter(user -> !(cluster.hasExporter() && user.name().equals(Metrics.USER)))
+        .toList();
+  }
+
+  private Optional<String> otherNamespace(User user) {
+    return user.namespace().filter(namespace -> !namespace.equals(cluster.namespace()));
+  }
+
+  private String manifest(User user, String namespace) {
+    Map<String, String> data =
+        new LinkedHashMap<>(new ClientOptions(options(MOUNT_PATH)).files(""));
+    // An external client has the files in its working directory.
+    data.putAll(new ClusterSecrets(cluster).externalFiles(options("")));
+    String name = User.secretName(cluster.name(), user.name());
+    // The Secret has no type, so that it can be applied to a Secret that cert-manager created.
+    return SecretManifest.write(namespace, name, cluster.name(), Optional.empty(), data)
+        + "---\n"
+        + YamlWriter.write(CertificateRenderer.ofClient(cluster, user.name(), namespace));
+  }
+
+  private Map<String, String> options(String directory) {
+    Map<String, String> options = new ClusterSecrets(cluster).connectionOptions();
+    options.put("ssl.truststore.location", directory + ClusterSecrets.CA);
+    options.put("ssl.keystore.type", "PEM");
+    options.put("ssl.keystore.location", directory + COMBINED);
+    return options;
+  }
+}

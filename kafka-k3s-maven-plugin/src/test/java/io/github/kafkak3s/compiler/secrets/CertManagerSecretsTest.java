@@ -1,0 +1,169 @@
+package io.github.kafkak3s.compiler.secrets;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertThrows;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import io.github.kafkak3s.compiler.cluster.Cluster;
+import io.github.kafkak3s.core.certificates.Authority;
+import io.github.kafkak3s.core.certificates.Identity;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.security.GeneralSecurityException;
+import java.util.Base64;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Properties;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** Tests the users' Secrets of a cluster whose certificates cert-manager issues. */
+class CertManagerSecretsTest {
+  private static final String TLS = "tls: {certManager: {issuer: ca, kind: ClusterIssuer}}";
+  private static final String USERS = "users: {shop: {namespace: web}}";
+  private static final String SCRAM = "authentication: scram-sha-512";
+  private static final String MUTUAL = "authentication: mutual-tls";
+  private static final String EXTERNAL = "listeners: {EXTERNAL: {port: 9097, for: clients,"
+      + " expose: {type: NodePort, host: k3s.lan, port: 30000}}}";
+  private static final String SHOP = "orders-user-shop.yaml";
+
+  @TempDir
+  private Path directory;
+
+  @Test
+  void secretInAnotherNamespaceHasSameKeysAsWithoutCertManager(@TempDir Path other)
+      throws Exception {
+    String ca = writeCa();
+    assertFalse(complete(TLS, SCRAM, USERS, EXTERNAL).lacksCa());
+    complete(other, SecuredCluster.with("tls: {secret: orders-tls}", SCRAM, USERS, EXTERNAL));
+    String secret = read("web_" + SHOP);
+    assertEquals(
+        SecretManifest.keys(Files.readString(other.resolve(SHOP))), SecretManifest.keys(secret));
+    assertEquals(ca, SecretManifest.client(secret).get("ssl.truststore.certificates"));
+    assertFalse(secret.contains("/etc/"), secret);
+  }
+
+  @Test
+  void unauthenticatedClientGetsCa() throws Exception {
+    String ca = writeCa();
+    complete(TLS);
+    assertEquals(Optional.of(ca), SecretManifest.read(read("orders-client.yaml"), "ca.crt"));
+  }
+
+  @Test
+  void addsAndReplacesCaButKeepsPassword() throws Exception {
+    assertTrue(complete(TLS, SCRAM, USERS).lacksCa());
+    Optional<String> password = SecretManifest.read(read(SHOP), "password");
+    for (int rotation = 0; rotation < 2; rotation++) {
+      String ca = writeCa();
+      assertEquals(
+          List.of("orders-user-shop", "web_orders-user-shop"),
+          complete(TLS, SCRAM, USERS).written());
+      assertEquals(Optional.of(ca), SecretManifest.read(read("web_" + SHOP), "ca.crt"));
+      assertEquals(password, SecretManifest.read(read(SHOP), "password"));
+      assertEquals(List.of(), complete(TLS, SCRAM, USERS).written());
+    }
+  }
+
+  @Test
+  void takesCaFromFetchedBrokerSecret() throws Exception {
+    String ca = Identity.pem(Authority.lasting("orders").certificate());
+    Files.writeString(directory.resolve("from_cluster.yaml"), """
+        kind: Secret
+        metadata: {name: orders-tls}
+        data: {ca.crt: %s}
+        """.formatted(
+            Base64.getEncoder().encodeToString(ca.getBytes(UTF_8))));
+    complete(TLS, SCRAM, USERS);
+    assertEquals(Optional.of(ca), SecretManifest.read(read(SHOP), "ca.crt"));
+    assertFalse(Files.exists(directory.resolve("orders-tls.yaml")));
+  }
+
+  @Test
+  void keepsEncryptedSecret() throws Exception {
+    String encrypted =
+        "kind: Secret\nstringData: {password: 'ENC[a]', client.properties: 'ENC[b]'}\nsops: {}\n";
+    Files.writeString(directory.resolve(SHOP), encrypted);
+    writeCa();
+    complete(TLS, SCRAM, USERS);
+    assertEquals(encrypted, read(SHOP));
+  }
+
+  @Test
+  void rejectsCaFileWithoutCertificate() throws Exception {
+    for (String text : List.of("", "Error executing template", "-----BEGIN CERTIFICATE-----\nAA")) {
+      Files.writeString(directory.resolve("ca.crt"), text);
+      IOException error = assertThrows(IOException.class, () -> complete(TLS, SCRAM, USERS));
+      assertTrue(error.getMessage().startsWith("ca.crt does not contain"), error.getMessage());
+      assertFalse(Files.exists(directory.resolve(SHOP)));
+    }
+  }
+
+  @Test
+  void mutualTlsUserGetsClientFilesAndCertificateInEachNamespace() throws Exception {
+    UserCertificates certificates =
+        new UserCertificates(SecuredCluster.with(TLS, MUTUAL, USERS, EXTERNAL, "metrics: {}"));
+    assertEquals(List.of(SHOP, "web_" + SHOP), certificates.write(directory));
+    assertEquals(List.of(), certificates.namespacesWithoutIssuer());
+    String[] objects = read("web_" + SHOP).split("\n---\n", -1);
+    Properties client = SecretManifest.client(objects[0]);
+    assertEquals("/etc/kafka-client/tls-combined.pem", client.get("ssl.keystore.location"));
+    assertEquals("orders-bootstrap.shop.svc:9095", client.get("bootstrap.servers"));
+    String external =
+        SecretManifest.read(objects[0], "librdkafka-external.json").orElseThrow();
+    assertTrue(external.contains("\"ssl.key.location\": \"tls-combined.pem\""), external);
+    for (String field : List.of(
+        "namespace: web",
+        "commonName: shop",
+        "secretName: orders-user-shop",
+        "encoding: PKCS8",
+        "type: CombinedPEM")) {
+      assertTrue(objects[1].contains(field), objects[1]);
+    }
+  }
+
+  @Test
+  void namespacedIssuerCannotSignForOtherNamespace() {
+    Cluster cluster = SecuredCluster.with("tls: {certManager: {issuer: ca}}", MUTUAL, USERS);
+    assertEquals(List.of("web"), new UserCertificates(cluster).namespacesWithoutIssuer());
+  }
+
+  @Test
+  void forwardRejectsKeyThatJavaCannotRead() {
+    Cluster cluster = SecuredCluster.with(TLS, MUTUAL, USERS);
+    String secret = SecretManifest.write(
+        "shop",
+        "user",
+        "orders",
+        Optional.empty(),
+        Map.of("ca.crt", "ca", "tls.crt", "chain", "tls.key", "-----BEGIN RSA PRIVATE KEY-----"));
+    IOException error = assertThrows(
+        IOException.class,
+        () -> ForwardedClient.of(cluster, Optional.of("shop"), "", name -> secret));
+    assertTrue(error.getMessage().contains("encoding: PKCS8"), error.getMessage());
+  }
+
+  private String writeCa() throws IOException, GeneralSecurityException {
+    String pem = Identity.pem(Authority.lasting("orders").certificate());
+    Files.writeString(directory.resolve("ca.crt"), pem);
+    return pem;
+  }
+
+  private SecretDirectory.Result complete(String... spec) throws Exception {
+    return complete(directory, SecuredCluster.with(spec));
+  }
+
+  private static SecretDirectory.Result complete(Path path, Cluster cluster) throws Exception {
+    CommittedAuthority committed =
+        new CommittedAuthority(path.resolve("orders-ca.crt"), false, false);
+    return new SecretDirectory(path, cluster, committed).complete();
+  }
+
+  private String read(String file) throws IOException {
+    return Files.readString(directory.resolve(file));
+  }
+}
