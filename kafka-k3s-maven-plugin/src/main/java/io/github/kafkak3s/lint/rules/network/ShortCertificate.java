@@ -12,7 +12,7 @@ import java.util.OptionalLong;
 
 /**
  * KK5020: reports short-lived certificates. Kafka reads its certificate only at startup, so the
- * pods must restart before the old certificate expires.
+ * pods must restart before the old certificate expires. Also reports a CA that does not last.
  */
 public final class ShortCertificate implements LintRule {
   private static final long DAY = 24 * 3600;
@@ -29,6 +29,8 @@ public final class ShortCertificate implements LintRule {
   @Override
   public void check(ManifestModel bundle, Reporter reporter) {
     for (KafkaNode node : bundle.firstNodes()) {
+      NodeCertificates.of(bundle, node)
+          .forEach(each -> RenewedAuthority.check(each, bundle, reporter));
       boolean isRead =
           node.listeners().stream().anyMatch(each -> each.isEncrypted() && node.loadsStores(each));
       if (isRead && !node.workload().restartsOnConfigChange()) {

@@ -2,12 +2,12 @@ package io.github.kafkak3s.lint.rules.network;
 
 import io.github.kafkak3s.core.diagnostics.Impact;
 import io.github.kafkak3s.core.diagnostics.Severity;
-import io.github.kafkak3s.core.yaml.YamlNode;
 import io.github.kafkak3s.core.yaml.YamlScalar;
 import io.github.kafkak3s.lint.Reporter;
 import io.github.kafkak3s.manifests.ManifestModel;
 import io.github.kafkak3s.manifests.nodes.KafkaNode;
 import io.github.kafkak3s.manifests.nodes.NodeListener;
+import io.github.kafkak3s.manifests.objects.IssuerReference;
 import io.github.kafkak3s.manifests.objects.K8sObject;
 import java.util.Optional;
 
@@ -21,8 +21,6 @@ enum UnsuitableIssuer {
       "each certificate is its own CA, so after a renewal the first pod that restarts"
           + " cannot connect to the others");
 
-  private static final String GROUP = "cert-manager.io";
-
   private final String type;
   private final String reason;
 
@@ -34,7 +32,8 @@ enum UnsuitableIssuer {
   /** Reports a node's certificate if its issuer is in the bundle and is of an unsuitable type. */
   static void check(
       K8sObject certificate, KafkaNode node, ManifestModel bundle, Reporter reporter) {
-    Optional<K8sObject> issuer = issuer(certificate, bundle);
+    Optional<K8sObject> issuer =
+        IssuerReference.of(certificate).findIn(bundle.set().objects());
     if (issuer.isEmpty()) {
       return;
     }
@@ -56,20 +55,6 @@ enum UnsuitableIssuer {
             .related(issuer.get().keyPlaceOf("spec", each.type), "the issuer");
       }
     }
-  }
-
-  private static Optional<K8sObject> issuer(K8sObject certificate, ManifestModel bundle) {
-    YamlNode reference = certificate.node().at("spec", "issuerRef");
-    if (reference == null || !reference.textAt("group").matches("|" + GROUP)) {
-      return Optional.empty();
-    }
-    boolean isOfCluster = reference.textAt("kind").equals("ClusterIssuer");
-    return bundle.set().ofKind(isOfCluster ? "ClusterIssuer" : "Issuer").stream()
-        .filter(issuer -> issuer.group().equals(GROUP))
-        .filter(issuer -> issuer.name().equals(reference.textAt("name")))
-        .filter(issuer -> isOfCluster
-            || K8sObject.maybeSameNamespace(issuer.namespace(), certificate.namespace()))
-        .findFirst();
   }
 
   /**

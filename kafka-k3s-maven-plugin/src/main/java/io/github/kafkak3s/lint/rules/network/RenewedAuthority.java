@@ -1,0 +1,86 @@
+package io.github.kafkak3s.lint.rules.network;
+
+import io.github.kafkak3s.core.diagnostics.Impact;
+import io.github.kafkak3s.core.kubernetes.Durations;
+import io.github.kafkak3s.lint.Reporter;
+import io.github.kafkak3s.manifests.ManifestModel;
+import io.github.kafkak3s.manifests.objects.IssuerReference;
+import io.github.kafkak3s.manifests.objects.K8sObject;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+
+/**
+ * Reports a root CA that cert-manager replaces while clients still trust it. An intermediate CA may
+ * change, because Kafka sends it along with its own certificate.
+ */
+final class RenewedAuthority {
+  private RenewedAuthority() {}
+
+  /** Checks the root CA of a Kafka node's certificate, if the bundle contains the whole chain. */
+  static void check(K8sObject certificate, ManifestModel bundle, Reporter reporter) {
+    root(certificate, bundle.set().objects()).ifPresent(root -> check(root, reporter));
+  }
+
+  private static void check(K8sObject root, Reporter reporter) {
+    String help = "set duration: 87600h and privateKey: {rotationPolicy: Never}";
+    String duration = root.node().textAt("spec", "duration");
+    // Always is the default since cert-manager 1.18.
+    if (!root.node().textAt("spec", "privateKey", "rotationPolicy").equals("Never")) {
+      reporter
+          .at(
+              root.keyPlaceOf("spec", "privateKey", "rotationPolicy"),
+              "cert-manager gives the CA of %s a new key at each renewal%s"
+                  .formatted(root.displayName(), duration.isEmpty() ? ", every 60 days" : ""))
+          .impact(Impact.CANNOT_SERVE)
+          .consequence("at the next renewal of Kafka's certificate, clients that trust the old CA"
+              + " can no longer connect")
+          .help(help);
+    } else if (duration.isEmpty()
+        || Durations.seconds(duration).orElse(Long.MAX_VALUE)
+            < IssuerReference.MIN_CA_LIFETIME.toSeconds()) {
+      reporter
+          .at(
+              root.keyPlaceOf("spec", "duration"),
+              "the CA certificate of %s is valid for less than a year"
+                  .formatted(root.displayName()))
+          .impact(Impact.CANNOT_SERVE)
+          .consequence("the clients' copies of it expire, and clients that use OpenSSL or Go can"
+              + " then no longer connect")
+          .help(help);
+    }
+  }
+
+  /** Follows {@code ca} issuers up to the Certificate that a {@code selfSigned} issuer signs. */
+  private static Optional<K8sObject> root(K8sObject certificate, List<K8sObject> objects) {
+    Set<K8sObject> visited = new HashSet<>();
+    Optional<K8sObject> current = authorityOf(certificate, objects);
+    while (current.isPresent() && visited.add(current.get())) {
+      if (IssuerReference.of(current.get())
+          .findIn(objects)
+          .filter(issuer -> issuer.node().at("spec", "selfSigned") != null)
+          .isPresent()) {
+        return current;
+      }
+      current = authorityOf(current.get(), objects);
+    }
+    return Optional.empty();
+  }
+
+  /** Returns the Certificate that provides the Secret of a certificate's {@code ca} issuer. */
+  private static Optional<K8sObject> authorityOf(K8sObject certificate, List<K8sObject> objects) {
+    IssuerReference reference = IssuerReference.of(certificate);
+    return reference
+        .findIn(objects)
+        .map(issuer -> issuer.node().textAt("spec", "ca", "secretName"))
+        .filter(secret -> !secret.isEmpty())
+        .flatMap(secret -> objects.stream()
+            .filter(each -> each.is("Certificate"))
+            .filter(each -> each.node().textAt("spec", "secretName").equals(secret))
+            // A ClusterIssuer reads its Secret from a namespace that cert-manager's flags set.
+            .filter(each -> reference.isClusterIssuer()
+                || K8sObject.maybeSameNamespace(each.namespace(), certificate.namespace()))
+            .findFirst());
+  }
+}

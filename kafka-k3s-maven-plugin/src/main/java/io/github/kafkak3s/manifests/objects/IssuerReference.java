@@ -1,0 +1,46 @@
+package io.github.kafkak3s.manifests.objects;
+
+import java.time.Duration;
+import java.util.List;
+import java.util.Optional;
+
+/**
+ * The {@code issuerRef} of a cert-manager Certificate, with cert-manager's defaults applied.
+ *
+ * @param namespace the namespace of the Certificate
+ */
+public record IssuerReference(String group, String kind, String name, String namespace) {
+  /** The shortest lifetime of an issuer's CA that lint and {@code status} accept. */
+  public static final Duration MIN_CA_LIFETIME = Duration.ofDays(365);
+
+  private static final String GROUP = "cert-manager.io";
+
+  public static IssuerReference of(K8sObject certificate) {
+    String group = certificate.node().textAt("spec", "issuerRef", "group");
+    String kind = certificate.node().textAt("spec", "issuerRef", "kind");
+    return new IssuerReference(
+        group.isEmpty() ? GROUP : group,
+        kind.isEmpty() ? "Issuer" : kind,
+        certificate.node().textAt("spec", "issuerRef", "name"),
+        certificate.namespace());
+  }
+
+  /** Returns whether a controller other than cert-manager implements the issuer. */
+  public boolean isExternal() {
+    return !group.equals(GROUP);
+  }
+
+  public boolean isClusterIssuer() {
+    return kind.equals("ClusterIssuer");
+  }
+
+  /** Returns the Issuer or ClusterIssuer. External issuers are never found. */
+  public Optional<K8sObject> findIn(List<K8sObject> objects) {
+    return objects.stream()
+        .filter(each -> !isExternal() && each.is(kind) && each.group().equals(GROUP))
+        .filter(each -> each.name().equals(name))
+        .filter(
+            each -> isClusterIssuer() || K8sObject.maybeSameNamespace(each.namespace(), namespace))
+        .findFirst();
+  }
+}
