@@ -304,6 +304,137 @@ format: {state: {waiting: {reason: PodInitializing}}}
 events:
   - {reason: FailedMount, message: 'MountVolume.SetUp failed for volume "tls" : secret "events-tls" not found'}
 ---
+state: cert-manager is not installed
+bundle: cert-manager
+format: {state: {waiting: {reason: PodInitializing}}}
+events:
+  - {reason: FailedMount, message: 'MountVolume.SetUp failed for volume "tls" : secret "events-tls" not found'}
+issuance: 'error: the server doesn''t have a resource type "certificaterequests"'
+---
+state: Certificate is not applied
+bundle: cert-manager
+format: {state: {waiting: {reason: PodInitializing}}}
+events:
+  - {reason: FailedMount, message: 'MountVolume.SetUp failed for volume "tls" : secret "events-tls" not found'}
+issuance: []
+---
+state: cert-manager is down
+bundle: cert-manager
+format: {state: {waiting: {reason: PodInitializing}}}
+events:
+  - {reason: FailedMount, message: 'MountVolume.SetUp failed for volume "tls" : secret "events-tls" not found'}
+certificate: {}
+issuance: []
+---
+state: missing issuer
+bundle: cert-manager
+format: {state: {waiting: {reason: PodInitializing}}}
+events:
+  - {reason: FailedMount, message: 'MountVolume.SetUp failed for volume "tls" : secret "events-tls" not found'}
+certificate: {conditions: [{type: Issuing, status: "True", message: Issuing certificate as Secret does not exist}]}
+issuance: []
+---
+state: issuer is not ready
+bundle: cert-manager
+format: {state: {waiting: {reason: PodInitializing}}}
+events:
+  - {reason: FailedMount, message: 'MountVolume.SetUp failed for volume "tls" : secret "events-tls" not found'}
+certificate: {conditions: [{type: Issuing, status: "True", message: Issuing certificate as Secret does not exist}]}
+issuance:
+  - {apiVersion: cert-manager.io/v1, kind: ClusterIssuer, metadata: {name: internal-ca}, status: {conditions: [{type: Ready, status: "False", message: 'Error getting keypair for CA issuer: secrets "internal-ca" not found'}]}}
+---
+state: denied CertificateRequest
+bundle: cert-manager
+format: {state: {waiting: {reason: PodInitializing}}}
+events:
+  - {reason: FailedMount, message: 'MountVolume.SetUp failed for volume "tls" : secret "events-tls" not found'}
+certificate: {conditions: [{type: Issuing, status: "True", message: Issuing certificate as Secret does not exist}]}
+issuance:
+  - {apiVersion: cert-manager.io/v1, kind: ClusterIssuer, metadata: {name: internal-ca}, status: {conditions: [{type: Ready, status: "True", message: 'Signing CA verified'}]}}
+  - {apiVersion: cert-manager.io/v1, kind: CertificateRequest, metadata: {name: events-tls-1, annotations: {cert-manager.io/certificate-name: events-tls}}, status: {conditions: [{type: Denied, status: "True", message: No policy approved this request}]}}
+---
+state: failed CertificateRequest
+bundle: cert-manager
+format: {state: {waiting: {reason: PodInitializing}}}
+events:
+  - {reason: FailedMount, message: 'MountVolume.SetUp failed for volume "tls" : secret "events-tls" not found'}
+certificate: {conditions: [{type: Issuing, status: "True", message: Issuing certificate as Secret does not exist}]}
+issuance:
+  - {apiVersion: cert-manager.io/v1, kind: ClusterIssuer, metadata: {name: internal-ca}, status: {conditions: [{type: Ready, status: "True", message: 'Signing CA verified'}]}}
+  - {apiVersion: cert-manager.io/v1, kind: CertificateRequest, metadata: {name: events-tls-1, annotations: {cert-manager.io/certificate-name: events-tls}}, status: {conditions: [{type: Approved, status: "True"}, {type: Ready, status: "False", reason: Failed, message: "Vault failed to sign certificate: role requires keys of type rsa"}]}}
+---
+state: pending CertificateRequest
+bundle: cert-manager
+format: {state: {waiting: {reason: PodInitializing}}}
+events:
+  - {reason: FailedMount, message: 'MountVolume.SetUp failed for volume "tls" : secret "events-tls" not found'}
+certificate: {conditions: [{type: Issuing, status: "True", message: Issuing certificate as Secret does not exist}]}
+issuance:
+  - {apiVersion: cert-manager.io/v1, kind: ClusterIssuer, metadata: {name: internal-ca}, status: {conditions: [{type: Ready, status: "True", message: 'Signing CA verified'}]}}
+  - {apiVersion: cert-manager.io/v1, kind: CertificateRequest, metadata: {name: events-tls-1, annotations: {cert-manager.io/certificate-name: events-tls}}, status: {conditions: [{type: Approved, status: "True"}, {type: Ready, status: "False", reason: Pending, message: Waiting for the certificate to be signed}]}}
+---
+state: certificate expired while cert-manager is down
+bundle: cert-manager
+certificate: {notBefore: "2026-12-20T17:30:00Z", renewalTime: "2026-12-20T18:10:00Z", notAfter: "2026-12-20T18:30:00Z", conditions: [{type: Ready, status: "True", message: Certificate is up to date and has not expired}]}
+issuance: []
+quorum: "javax.net.ssl.SSLHandshakeException: validity check failed\nCaused by: java.security.cert.CertificateExpiredException: NotAfter: Sun Dec 20 18:30:00 UTC 2026\n"
+---
+state: changed CA
+bundle: cert-manager
+certificate: {notBefore: "2026-12-20T18:30:00Z", renewalTime: "2027-02-18T18:30:00Z", notAfter: "2027-03-20T18:30:00Z"}
+pem: |
+  2026-12-20T18:40:00.123456Z New connections use the certificate in /etc/kafka-k3s-tls: serial number 5f of CN=kafka-ca, authorities in ca.crt: 1, valid from 2026-12-20T18:30:00Z until 2027-03-20T18:30:00Z
+  2026-12-20T18:40:00.123456Z The CA in /etc/kafka-k3s-tls changed: clients that trust only the previous ca.crt cannot open connections
+---
+state: CA that changed more than a week ago
+bundle: cert-manager
+certificate: {notBefore: "2026-12-20T18:30:00Z", renewalTime: "2027-02-18T18:30:00Z", notAfter: "2027-03-20T18:30:00Z"}
+pem: |
+  2026-12-20T18:40:00.123456Z New connections use the certificate in /etc/kafka-k3s-tls: serial number 5f of CN=kafka-ca, authorities in ca.crt: 1, valid from 2026-12-20T18:30:00Z until 2027-03-20T18:30:00Z
+  2026-12-12T18:40:00.123456Z The CA in /etc/kafka-k3s-tls changed: clients that trust only the previous ca.crt cannot open connections
+---
+state: CA with the default lifetime of cert-manager
+bundle: cert-manager
+certificate: {notBefore: "2026-12-20T18:30:00Z", renewalTime: "2027-02-18T18:30:00Z", notAfter: "2027-03-20T18:30:00Z"}
+pem: |
+  2026-12-20T18:40:00.123456Z New connections use the certificate in /etc/kafka-k3s-tls: serial number 5f of CN=kafka-ca, authorities in ca.crt: 1, valid from 2026-12-20T18:30:00Z until 2027-03-20T18:30:00Z
+  -----BEGIN CERTIFICATE-----
+  MIIBezCCASGgAwIBAgIURX721Oea0O/LGeN9Ll7C0UJFRGswCgYIKoZIzj0EAwIw
+  EzERMA8GA1UEAwwIa2Fma2EtY2EwHhcNMjYxMjI2MDQ0MzM4WhcNMjcwMzI2MDQ0
+  MzM4WjATMREwDwYDVQQDDAhrYWZrYS1jYTBZMBMGByqGSM49AgEGCCqGSM49AwEH
+  A0IABILjbOBMZIJVpYBRzakgFKKR0fQydpdnJRMHM9w2tnpldbi3vjPXDwaEGPfQ
+  l/8sYVOW3dlcvI9nfWtgFDupHfSjUzBRMB0GA1UdDgQWBBQuLNUQHRa5/e9OJuUv
+  BSml/mpN5jAfBgNVHSMEGDAWgBQuLNUQHRa5/e9OJuUvBSml/mpN5jAPBgNVHRMB
+  Af8EBTADAQH/MAoGCCqGSM49BAMCA0gAMEUCIEmzLODO9BOREqzur1Tu8leFrGNZ
+  ilSDyWWB4QLQYIoCAiEAtguJujDsV1GQ5xtiltbO1o80rSSdxE+3ZElwsrQEclw=
+  -----END CERTIFICATE-----
+---
+state: short-lived intermediate CA below a long-lived root
+bundle: cert-manager
+certificate: {notBefore: "2026-12-20T18:30:00Z", renewalTime: "2027-02-18T18:30:00Z", notAfter: "2027-03-20T18:30:00Z"}
+pem: |
+  2026-12-20T18:40:00.123456Z New connections use the certificate in /etc/kafka-k3s-tls: serial number 5f of CN=kafka-ca, authorities in ca.crt: 1, valid from 2026-12-20T18:30:00Z until 2027-03-20T18:30:00Z
+  -----BEGIN CERTIFICATE-----
+  MIIBfDCCASGgAwIBAgIUHDSqwcPTX1Mraw4wehXRUb+JJJgwCgYIKoZIzj0EAwIw
+  EzERMA8GA1UEAwwIa2Fma2EtY2EwHhcNMjYxMjI2MDQ0MzM4WhcNMjcwMzI2MDQ0
+  MzM4WjATMREwDwYDVQQDDAhrYWZrYS1jYTBZMBMGByqGSM49AgEGCCqGSM49AwEH
+  A0IABPaZ/FcI+BA3j2RV78Cp+dxGgNr6bat9t2+DUAvh9l8rVj73jd+6pfXpJj0F
+  R/EBDBm/KPUU6PbFqyR7OJElhyCjUzBRMB0GA1UdDgQWBBRZH/zoW+7FcpH4qN3s
+  NUav08xbdTAfBgNVHSMEGDAWgBRZH/zoW+7FcpH4qN3sNUav08xbdTAPBgNVHRMB
+  Af8EBTADAQH/MAoGCCqGSM49BAMCA0kAMEYCIQCyJSYGpgvey/V1thrOZyUdXNUb
+  tI8J0OVwKyRebQhZbwIhAMJw8qXBsjyEOkCTCWuLiYndy8ZyHmdt+3bjswt5Sggd
+  -----END CERTIFICATE-----
+  -----BEGIN CERTIFICATE-----
+  MIIBezCCASGgAwIBAgIUXUgTv58RNbS3NAw8znGYpMLjdcowCgYIKoZIzj0EAwIw
+  EzERMA8GA1UEAwwIa2Fma2EtY2EwHhcNMjYxMjI2MDQ0MzM4WhcNMzYxMjIzMDQ0
+  MzM4WjATMREwDwYDVQQDDAhrYWZrYS1jYTBZMBMGByqGSM49AgEGCCqGSM49AwEH
+  A0IABAG+vk/YeOMSmTH5WuFSeNSF7JysBF/6yox1VpT61cRntUHIUNYwCQ9iZp7F
+  mch8PuE7GBymH5ERTiKa2dwDgS6jUzBRMB0GA1UdDgQWBBRHKABioKBX1b7rVysl
+  xjhd8gUoKDAfBgNVHSMEGDAWgBRHKABioKBX1b7rVyslxjhd8gUoKDAPBgNVHRMB
+  Af8EBTADAQH/MAoGCCqGSM49BAMCA0gAMEUCIQDFHy9c8a18l2yFJLbTcz7EvBoS
+  DH5SZoL+OCw7Grk+kAIgApDFWkEVcQbG7Iap/5Ds/EYiLCIhSCZY3/yq+qZYzc4=
+  -----END CERTIFICATE-----
+---
 state: namespace in Terminating
 changes: {Pod/*: null}
 events:

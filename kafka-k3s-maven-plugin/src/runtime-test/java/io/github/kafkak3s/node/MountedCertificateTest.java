@@ -51,6 +51,19 @@ class MountedCertificateTest {
     assertUsed(mount(rsa, "CN=kafka", "kafka-0.kafka.kafka.svc"));
     trust(rsa);
     assertEquals(1, factory.truststore().size());
+    assertFalse(state().contains("The CA in"), state());
+  }
+
+  @Test
+  void recordsCaChangeWithoutOverlapAndKeepsItAfterRenewal() throws Exception {
+    start();
+    Authority other = authority.another();
+    trust(other);
+    assertUsed(mount(other, "CN=kafka", PODS));
+    String change = state().lines().toList().get(1);
+    assertTrue(change.contains("Z The CA in " + directory + " changed: clients"), change);
+    assertUsed(mount(other, "CN=kafka", PODS));
+    assertEquals(change, state().lines().toList().get(1));
   }
 
   @Test
@@ -93,6 +106,7 @@ class MountedCertificateTest {
     mount(authority.another(), "CN=example.org", PODS);
     start();
     assertUsed(mount(authority.another(), "", PODS));
+    assertFalse(state().contains("The CA in"), state());
   }
 
   @Test

@@ -21,7 +21,7 @@ import org.slf4j.LoggerFactory;
  *
  * <p>The latest log message is also written, with a timestamp, to
  * {@code <java.io.tmpdir>/<directory name>.state}. The {@code status} goal reads that file, because
- * the message soon scrolls out of the log.
+ * the message soon scrolls out of the log. A second line records the last change of the CA.
  */
 final class CertificateFiles {
   private static final Logger LOG = LoggerFactory.getLogger(MountedCertificate.class);
@@ -38,6 +38,7 @@ final class CertificateFiles {
   private List<String> texts;
   private PemCertificate used;
   private String lastMessage = "";
+  private String caChange = "";
 
   private CertificateFiles(Path directory, Map<String, ?> options) {
     this.directory = directory;
@@ -72,6 +73,9 @@ final class CertificateFiles {
         PemCertificate next = new PemCertificate(now.get(0), now.get(1), now.get(2));
         if (used != null) {
           next.checkAsSuccessorOf(used, options);
+          if (next.changesCaOf(used)) {
+            recordCaChange();
+          }
         }
         used = next;
         texts = now;
@@ -90,6 +94,17 @@ final class CertificateFiles {
       }
     }
     return used;
+  }
+
+  /**
+   * Reports a new CA. The certificate is used anyway: its predecessor will expire, and pods that
+   * restart can only use the new certificate.
+   */
+  private void recordCaChange() {
+    String line = "The CA in " + directory
+        + " changed: clients that trust only the previous ca.crt cannot open connections";
+    LOG.warn(line);
+    caChange = Instant.now() + " " + line + "\n";
   }
 
   private List<String> read() throws IOException {
@@ -123,7 +138,7 @@ final class CertificateFiles {
     try {
       Files.writeString(
           Path.of(System.getProperty("java.io.tmpdir"), directory.getFileName() + ".state"),
-          Instant.now() + " " + line + "\n");
+          Instant.now() + " " + line + "\n" + caChange);
     } catch (IOException e) {
       LOG.warn("The state of the certificate is not written: {}", e.toString());
     }

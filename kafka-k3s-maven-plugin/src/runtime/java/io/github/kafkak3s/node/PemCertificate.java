@@ -33,7 +33,8 @@ final class PemCertificate {
   private final Map<String, Object> stores;
   private final X509Certificate[] chain;
   private final PrivateKey key;
-  private final int authorities;
+  private final KeyStore authorities;
+  private final int authorityCount;
 
   /** The reason why the CAs rejected the chain when it was read; empty if they accepted it. */
   private final Optional<String> trustError;
@@ -66,7 +67,8 @@ final class PemCertificate {
     this.chain =
         Arrays.stream(read.keystore().getCertificateChain(alias)).toArray(X509Certificate[]::new);
     this.key = (PrivateKey) read.keystore().getKey(alias, null);
-    this.authorities = read.truststore().size();
+    this.authorities = read.truststore();
+    this.authorityCount = this.authorities.size();
     this.trustError = trustError(this.chain, read.truststore());
   }
 
@@ -108,6 +110,13 @@ final class PemCertificate {
         rejectIf(last.coversHost(host) && !coversHost(host), "tls.crt lacks the host name " + host);
       }
     }
+  }
+
+  /**
+   * Returns whether clients that trust only the CAs of the previous certificate reject this one.
+   */
+  boolean changesCaOf(PemCertificate last) {
+    return last.trustError.isEmpty() && trustError(chain, last.authorities).isPresent();
   }
 
   private static void rejectIf(boolean isWrong, String reason) throws GeneralSecurityException {
@@ -165,7 +174,7 @@ final class PemCertificate {
   @Override
   public String toString() {
     return "serial number " + chain[0].getSerialNumber().toString(16) + " of "
-        + chain[0].getIssuerX500Principal() + ", authorities in ca.crt: " + authorities
+        + chain[0].getIssuerX500Principal() + ", authorities in ca.crt: " + authorityCount
         + ", valid from "
         + chain[0].getNotBefore().toInstant() + " until "
         + chain[0].getNotAfter().toInstant();

@@ -14,6 +14,6 @@ metadata:
     app.kubernetes.io/managed-by: kafka-k3s
     kafka-k3s/cluster: kafka
   annotations:
-    kafka-k3s/jar-sha256: 52c4e2ea0eeebe1e78144e1d157a917198c3ab0731e0b6c47e517a3b07f72c73
+    kafka-k3s/jar-sha256: 1d302c75030f0fb93c0e34e9064ca6b3eb7e1c40aadd26f909c708bbedffd0f7
 binaryData:
   node.jar: BASE64

@@ -22,9 +22,12 @@ public interface ClusterQueries {
   /** Returns the cert-manager Certificates as a JSON list. */
   QueryResult certificates();
 
+  /** Returns the cert-manager CertificateRequests, Issuers and ClusterIssuers as a JSON list. */
+  QueryResult issuance();
+
   /**
    * Returns a PEM certificate file from a pod, preceded by the pod's certificate reload state if it
-   * has any.
+   * has any, and followed by the {@code ca.crt} in the same directory.
    */
   QueryResult certificate(ToolPod pod, String file);
 

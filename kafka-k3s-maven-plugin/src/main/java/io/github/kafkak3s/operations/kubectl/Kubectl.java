@@ -153,8 +153,15 @@ public final class Kubectl implements ClusterQueries {
   }
 
   @Override
+  public QueryResult issuance() {
+    return get("certificaterequests.cert-manager.io,issuers.cert-manager.io,"
+        + "clusterissuers.cert-manager.io");
+  }
+
+  @Override
   public QueryResult certificate(ToolPod pod, String file) {
-    String script = "cat /tmp/kafka-k3s-tls*.state 2>/dev/null; cat \"$0\"";
+    String script = "cat /tmp/kafka-k3s-tls*.state 2>/dev/null; cat \"$0\" || exit;"
+        + " echo; cat \"${0%/*}/ca.crt\" 2>/dev/null || true";
     return call(List.of("exec", pod.pod(), "-c", pod.container(), "--", "sh", "-c", script, file));
   }
 

@@ -24,6 +24,11 @@ public record QueryResult(String text, String error) {
     return error.contains(TIMEOUT_MESSAGE);
   }
 
+  /** Returns whether the API server does not have the queried kind, for lack of its CRD. */
+  public boolean isUnknownKind() {
+    return error.contains("the server doesn't have a resource type");
+  }
+
   public boolean isEmpty() {
     return text.isBlank();
   }

@@ -14,10 +14,10 @@ import java.util.stream.Stream;
 
 /**
  * Answers queries from kubectl output saved in a directory. The files are {@code objects.json},
- * {@code cluster.json}, {@code all-pods.json}, {@code certificates.json}, {@code certificate.pem},
- * {@code kube-dns.txt}, {@code quorum.txt}, {@code partitions.txt}, {@code options.txt},
- * {@code secrets.txt}, {@code cpu/<pod>.txt} and {@code logs/<pod>.<container>[.previous].txt}.
- * Only {@code objects.json} is required.
+ * {@code cluster.json}, {@code all-pods.json}, {@code certificates.json}, {@code issuance.json},
+ * {@code certificate.pem}, {@code kube-dns.txt}, {@code quorum.txt}, {@code partitions.txt},
+ * {@code options.txt}, {@code secrets.txt}, {@code cpu/<pod>.txt} and
+ * {@code logs/<pod>.<container>[.previous].txt}. Only {@code objects.json} is required.
  */
 public record SavedAnswers(Path directory) implements ClusterQueries {
   /** The subdirectory with the committed manifests. */
@@ -52,6 +52,11 @@ public record SavedAnswers(Path directory) implements ClusterQueries {
   @Override
   public QueryResult certificates() {
     return read("certificates.json");
+  }
+
+  @Override
+  public QueryResult issuance() {
+    return read("issuance.json");
   }
 
   @Override

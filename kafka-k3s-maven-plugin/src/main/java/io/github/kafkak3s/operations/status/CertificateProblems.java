@@ -72,6 +72,7 @@ record CertificateProblems(StatusContext context) {
     if (context.certificatesInUse().isEmpty()) {
       context.mountedCertificate().flatMap(this::expiring).ifPresent(problems::add);
     }
+    problems.addAll(new AuthorityProblems(context).all());
     return problems;
   }
 
@@ -143,12 +144,14 @@ record CertificateProblems(StatusContext context) {
     if (overdue.compareTo(rest.dividedBy(4)) < 0) {
       return Optional.empty();
     }
-    return Optional.of(notRenewed(certificate.displayName(), validity.end())
-        .seen(PodState.conditionMessage(certificate, "Issuing")
-            .or(() -> PodState.conditionMessage(certificate, "Ready"))
-            .orElse(""))
-        .help("check why cert-manager cannot renew it: "
-            + context.kubectl("describe certificate " + certificate.name())));
+    Problem problem = notRenewed(certificate.displayName(), validity.end()).rule(RULE);
+    return Optional.of(new IssuanceProblems(context)
+        .ofDue(certificate)
+        .map(cause -> problem.seen(cause.what()).seen(cause.seen().stream()).help(cause.help()))
+        .orElseGet(() -> problem
+            .seen(PodState.conditionMessage(certificate, "Issuing").orElse(""))
+            .help("check why cert-manager cannot renew it: "
+                + context.kubectl("describe certificate " + certificate.name()))));
   }
 
   /** Reports pods that started before the last renewal and do not reload certificates. */

@@ -64,7 +64,11 @@ record MissingObjectProblems(StatusContext context) {
     for (SecretSource maker : SecretSource.of(context.committed().bundle().set().objects())) {
       if (kind.equals("Secret") && maker.name().equals(name)) {
         K8sObject object = maker.object();
-        return Causes.of(context, "not created", kind, name, object.kind(), object.name());
+        return Optional.of(object)
+            .filter(each -> each.is("Certificate"))
+            .flatMap(new IssuanceProblems(context)::ofMissingSecret)
+            .orElseGet(
+                () -> Causes.of(context, "not created", kind, name, object.kind(), object.name()));
       }
     }
     if (!kind.equals("Secret") || !context.committed().isGenerated()) {

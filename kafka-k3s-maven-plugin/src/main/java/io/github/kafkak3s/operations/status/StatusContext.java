@@ -212,10 +212,15 @@ record StatusContext(
 
   /** Returns the certificate that is mounted in a pod. Kafka may not have loaded it yet. */
   Optional<X509Certificate> mountedCertificate() {
+    return mountedCertificates().stream().findFirst();
+  }
+
+  /** Returns the certificate chain that is mounted in a pod, followed by the trusted CAs. */
+  List<X509Certificate> mountedCertificates() {
     try {
-      return Identity.certificates(certificate.join().text()).stream().findFirst();
+      return Identity.certificates(certificate.join().text());
     } catch (GeneralSecurityException e) {
-      return Optional.empty();
+      return List.of();
     }
   }
 

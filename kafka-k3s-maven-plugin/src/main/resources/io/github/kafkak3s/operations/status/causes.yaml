@@ -216,6 +216,12 @@ no external IP:
   help: look for another Service with the same port (kubectl get services -A), and for pods svclb-$1 that are Pending
     (kubectl -n kube-system get pods)
   rule: KK5009
+blocked host network:
+  warning: NetworkPolicy $1 does not admit pods that use the host network
+  happens: can connect only to brokers on the same Kubernetes node
+  help: remove hostNetwork from the client, or allow the addresses of the Kubernetes nodes (docs/network-policies.md,
+    "Clients on the host network")
+  rule: KK5014
 blocked:
   error: NetworkPolicy $1 blocks $2
   help: allow this $3 there; {kubectl} describe networkpolicy $1 shows its rules
@@ -328,6 +334,49 @@ other ConfigMap:
   error: $1 in the cluster differs from the committed version
   happens: may not start with it after a restart
   help: 'apply it again before you restart any pod: $2'
+
+# AuthorityProblems
+changed CA:
+  warning: 'The CA of Kafka changed on $1: clients that trust only the previous CA cannot open connections'
+  help: give the new CA to all clients and restart them, also those that are still connected (docs/cert-manager.md,
+    "Recover from a changed CA"). This warning ends on $2
+  rule: KK5020
+short-lived CA:
+  warning: 'The CA $1 expires on $2: clients cannot connect once it has expired, or cert-manager has renewed it with a new key'
+  help: 'in the Certificate of the CA, set duration: 87600h and privateKey.rotationPolicy: Never (docs/cert-manager.md,
+    "Extend a short-lived CA")'
+  rule: KK5020
+
+# IssuanceProblems
+no cert-manager:
+  error: cert-manager is not installed, so Certificate $1 cannot be created
+  help: 'install cert-manager and create the issuer (docs/cert-manager.md, "Create a CA"), then apply the manifests again: {apply}'
+  rule: KK1002
+cert-manager down:
+  error: cert-manager does not process Certificate $1
+  help: 'check that its controller runs: kubectl get pods --all-namespaces -l app.kubernetes.io/name=cert-manager'
+  rule: KK1002
+missing issuer:
+  error: $1 $2 does not exist, so Certificate $3 is not issued
+  help: 'create it (docs/cert-manager.md, "Create a CA"), or correct the name and kind of the issuer: {kubectl} get issuers,clusterissuers'
+  rule: KK1002
+issuer not ready:
+  error: $1 $2 is not ready, so Certificate $3 is not issued
+  help: 'correct the issuer; cert-manager then continues by itself: {kubectl} describe $1 $2'
+  rule: KK1002
+request not approved:
+  error: CertificateRequest $1 is not approved, so Certificate $2 is not issued
+  help: allow the request in the approval policy of cert-manager. If it was denied, then run cmctl renew -n {namespace} $2
+  rule: KK1002
+request failed:
+  error: The issuer rejects CertificateRequest $1, so Certificate $2 is not issued
+  help: 'correct the issuer (docs/cert-manager.md, "Other issuers"). cert-manager waits an hour or more before it retries; to retry
+    now: cmctl renew -n {namespace} $2'
+  rule: KK1002
+request pending:
+  error: The issuer has not signed CertificateRequest $1, so Certificate $2 is not issued
+  help: 'check that the issuer exists and that its controller runs: {kubectl} describe certificaterequest $1'
+  rule: KK1002
 
 # CertificateProblems
 refused certificate:

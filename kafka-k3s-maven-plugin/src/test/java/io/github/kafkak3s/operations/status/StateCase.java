@@ -46,6 +46,7 @@ import java.util.stream.Collectors;
  *   <li>{@code older}: the pods use older defaults, where Kafka reads its certificate only at
  *       startup
  *   <li>{@code certificate}: the status of the cert-manager Certificate
+ *   <li>{@code issuance}: the CertificateRequests and issuers, or the error of their query
  * </ul>
  */
 final class StateCase implements ClusterQueries {
@@ -407,6 +408,15 @@ final class StateCase implements ClusterQueries {
       }
     }
     return new QueryResult(JsonWriter.write(Map.of("kind", "List", "items", items)), "");
+  }
+
+  @Override
+  public QueryResult issuance() {
+    if (at("issuance") == null || !text("issuance").isEmpty()) {
+      return QueryResult.none(text("issuance"));
+    }
+    return new QueryResult(
+        JsonWriter.write(Map.of("kind", "List", "items", YamlTrees.of(at("issuance")))), "");
   }
 
   @Override

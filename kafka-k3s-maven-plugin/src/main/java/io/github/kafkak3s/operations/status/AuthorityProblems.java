@@ -1,0 +1,60 @@
+package io.github.kafkak3s.operations.status;
+
+import io.github.kafkak3s.manifests.objects.IssuerReference;
+import java.security.cert.X509Certificate;
+import java.time.Duration;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Optional;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
+
+/**
+ * Reports a CA that was replaced or is about to be. Kafka stays healthy in both cases, but clients
+ * that trust only the old CA cannot open connections.
+ */
+record AuthorityProblems(StatusContext context) {
+  /** Matches the line that {@code node.CertificateFiles} writes when the CA changes. */
+  private static final Pattern CHANGE = Pattern.compile("(?m)^(\\S+) The CA in \\S+ changed\\b");
+
+  /** Kafka cannot tell when all clients have the new CA, so the warning ends after this period. */
+  private static final Duration WARNING_PERIOD = Duration.ofDays(7);
+
+  List<Problem> all() {
+    return Stream.of(changed(), shortLived()).flatMap(Optional::stream).toList();
+  }
+
+  private Optional<Problem> changed() {
+    return CHANGE
+        .matcher(context.certificate().join().text())
+        .results()
+        .flatMap(line -> Times.of(line.group(1)).stream())
+        .max(Comparator.naturalOrder())
+        .filter(time -> time.plus(WARNING_PERIOD).isAfter(context.time()))
+        .map(time -> Causes.of(
+            context, "changed CA", Times.format(time), Times.format(time.plus(WARNING_PERIOD))));
+  }
+
+  /**
+   * Reports a cert-manager CA that is valid for less than a year, as it is by default. An
+   * intermediate CA may be replaced without harm, so only the CA that expires last counts.
+   */
+  private Optional<Problem> shortLived() {
+    if (context.certificates().isEmpty()) {
+      return Optional.empty();
+    }
+    return context.mountedCertificates().stream()
+        .filter(each -> each.getBasicConstraints() >= 0)
+        .max(Comparator.comparing(X509Certificate::getNotAfter))
+        .filter(ca -> lifetime(ca).compareTo(IssuerReference.MIN_CA_LIFETIME) < 0)
+        .map(ca -> Causes.of(
+            context,
+            "short-lived CA",
+            ca.getSubjectX500Principal().getName(),
+            Times.format(ca.getNotAfter().toInstant())));
+  }
+
+  private static Duration lifetime(X509Certificate ca) {
+    return Duration.between(ca.getNotBefore().toInstant(), ca.getNotAfter().toInstant());
+  }
+}

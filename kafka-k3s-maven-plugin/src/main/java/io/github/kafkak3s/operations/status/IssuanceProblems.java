@@ -1,0 +1,105 @@
+package io.github.kafkak3s.operations.status;
+
+import io.github.kafkak3s.core.yaml.YamlNode;
+import io.github.kafkak3s.manifests.objects.IssuerReference;
+import io.github.kafkak3s.manifests.objects.K8sObject;
+import io.github.kafkak3s.operations.kubectl.QueryResult;
+import java.time.Instant;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Stream;
+
+/**
+ * Finds the reason why cert-manager does not issue a certificate. The Certificate itself reports
+ * only that issuing is in progress; the reason is in its CertificateRequest or its issuer.
+ */
+record IssuanceProblems(StatusContext context) {
+  /**
+   * Returns the reason why the Secret of a committed Certificate does not exist, if it is known.
+   */
+  Optional<Problem> ofMissingSecret(K8sObject committed) {
+    String name = committed.name();
+    QueryResult answer = context.queries().issuance();
+    if (answer.isUnknownKind()) {
+      return Optional.of(Causes.of(context, "no cert-manager", name));
+    }
+    Optional<K8sObject> live =
+        context.certificates().stream().filter(each -> each.name().equals(name)).findFirst();
+    if (live.isEmpty()) {
+      boolean isDenied = context.errors().stream()
+          .anyMatch(error -> error.contains("certificates.cert-manager.io"));
+      return answer.isEmpty() || isDenied
+          ? Optional.empty()
+          : Optional.of(Causes.of(context, "not applied", "Certificate", name, committed.file()));
+    }
+    return cause(live.get(), answer);
+  }
+
+  /** Returns the reason why a Certificate that is due is not issued, if it is known. */
+  Optional<Problem> ofDue(K8sObject certificate) {
+    return cause(certificate, context.queries().issuance());
+  }
+
+  private Optional<Problem> cause(K8sObject certificate, QueryResult answer) {
+    // A running controller sets this condition within seconds when a certificate is missing or due.
+    if (PodState.condition(certificate, "Issuing").isEmpty()) {
+      return context.isNew(certificate, 1)
+          ? Optional.empty()
+          : Optional.of(Causes.of(context, "cert-manager down", certificate.name()));
+    }
+    List<K8sObject> objects = objects(answer);
+    return ofIssuer(certificate, objects, answer.error().isEmpty() && !answer.isEmpty())
+        .or(() -> ofRequest(certificate, objects));
+  }
+
+  private Optional<Problem> ofIssuer(
+      K8sObject certificate, List<K8sObject> objects, boolean isComplete) {
+    IssuerReference reference = IssuerReference.of(certificate);
+    Optional<K8sObject> issuer = reference.findIn(objects);
+    if (issuer.isEmpty()) {
+      return isComplete && !reference.isExternal()
+          ? Optional.of(Causes.of(
+              context, "missing issuer", reference.kind(), reference.name(), certificate.name()))
+          : Optional.empty();
+    }
+    return issuer
+        .filter(each -> !PodState.is(each, "Ready"))
+        .map(each -> Causes.of(
+                context, "issuer not ready", each.kind(), each.name(), certificate.name())
+            .seen(PodState.conditionMessage(each, "Ready").orElse("")));
+  }
+
+  /** Reports the newest request of a Certificate if it is denied, failed or still pending. */
+  private Optional<Problem> ofRequest(K8sObject certificate, List<K8sObject> objects) {
+    return objects.stream()
+        .filter(each -> each.is("CertificateRequest"))
+        .filter(each -> each.node()
+            .textAt("metadata", "annotations", "cert-manager.io/certificate-name")
+            .equals(certificate.name()))
+        .max(Comparator.comparing(
+            each -> Times.of(each, "metadata", "creationTimestamp").orElse(Instant.MIN)))
+        .filter(request -> !PodState.is(request, "Ready"))
+        .map(request -> Causes.of(context, causeOf(request), request.name(), certificate.name())
+            .seen(Stream.of("Denied", "Ready")
+                .flatMap(type -> PodState.conditionMessage(request, type).stream())));
+  }
+
+  private static String causeOf(K8sObject request) {
+    if (!PodState.is(request, "Approved")) {
+      return "request not approved";
+    }
+    Optional<YamlNode> ready = PodState.condition(request, "Ready");
+    return ready.filter(each -> each.textAt("reason").equals("Failed")).isPresent()
+        ? "request failed"
+        : "request pending";
+  }
+
+  private static List<K8sObject> objects(QueryResult answer) {
+    try {
+      return LiveObjects.read("the answer for the issuers", answer.text()).all();
+    } catch (ClusterUnreachableException e) {
+      return List.of();
+    }
+  }
+}
