@@ -79,6 +79,11 @@ final class Project {
 
   /** Starts a goal without waiting, for goals that may fail or that run until stopped. */
   Command startMvn(String goal, String... options) {
+    return start(mvnCommand(goal, options));
+  }
+
+  /** Returns the command line that runs a goal of the freshly built plugin. */
+  static List<String> mvnCommand(String goal, String... options) {
     String home = System.getProperty("maven.home", "");
     String mvn = File.separatorChar == '/' ? "mvn" : "mvn.cmd";
     List<String> words = new ArrayList<>(List.of(
@@ -89,7 +94,7 @@ final class Project {
     Optional.ofNullable(System.getProperty("maven.repo.local"))
         .ifPresent(repository -> words.add("-Dmaven.repo.local=" + repository));
     words.addAll(List.of(options));
-    return start(words);
+    return words;
   }
 
   /** Runs a shell command line, such as a command from the docs or from a goal's output. */
