@@ -35,7 +35,7 @@ final class Advice {
       edit("^remove (-[^ ,]+)(?:$|, and put exec)", Advice::removeArgument),
       edit("^remove \"(.+)\";", Advice::removeCommand),
       edit("^remove the flag", Advice::removeVoterFlag),
-      edit("^add --ignore-formatted$", Advice::ignoreFormatted),
+      edit("^add --ignore-formatted to the command$", Advice::ignoreFormatted),
       edit("^set ([\\w.]+=\\d+(?: and [\\w.]+=\\d+)*)$", Advice::set));
 
   private Advice() {}

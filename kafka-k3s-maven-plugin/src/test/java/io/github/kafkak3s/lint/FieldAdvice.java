@@ -64,7 +64,7 @@ final class FieldAdvice {
       return true;
     });
     EDITS.put(
-        "^set ([a-z]\\w+(?:\\.\\w+)*): (\\{.+\\}|\\[.+\\]|[^ ,;]+)(?: and (\\w+): ([^ ,;]+))?"
+        "^set ([a-z]\\w+(?:\\.\\w+)*): (\\{.+\\}|\\[.+\\]|[^ ,;]+)(?: and (\\w+): (\\{.+\\}|[^ ,;]+))?"
             + END,
         FieldAdvice::field);
     EDITS.put(

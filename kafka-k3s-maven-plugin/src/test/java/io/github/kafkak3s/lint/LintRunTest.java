@@ -380,7 +380,8 @@ class LintRunTest {
         LintSettings.DEFAULT);
     String text = first.baselineText("", "./");
     assertEquals(3, text.lines().count(), text);
-    String moved = "# a comment\n\n" + BROKER.replace("  replicas: 1", "  # one\n  replicas: 1");
+    String moved = "# a comment\n\n" + BROKER.replace("  replicas: 2", "  # two\n  replicas: 2");
+    assertEquals(BROKER.lines().count() + 3, moved.lines().count());
     LintReport same = lint(moved, LintSettings.DEFAULT, Baseline.parse("baseline.txt", text, "./"));
     assertEquals(List.of(), shown(same));
     assertEquals(2, same.baselined());
