@@ -35,11 +35,6 @@ public final class LintRun {
 
   private static final int MAX_AFFECTED = 10;
 
-  /**
-   * The label of the related location that links a finding in kafka.yaml to the generated manifest.
-   */
-  public static final String COMPILED = "what it compiles to";
-
   private final List<Rule> rules;
   private final Map<String, OwnOutput> inKafkaYaml;
   private final Linter linter;
@@ -257,7 +252,7 @@ public final class LintRun {
       return found;
     }
     List<Related> related = new ArrayList<>();
-    related.add(new Related(found.place(), COMPILED));
+    related.add(new Related(found.place(), "what it compiles to", true));
     related.addAll(found.finding().related());
     Finding finding = found.finding().at(source.get().place(), related);
     boolean hasOwnHelp = source.get().isKafkaYaml() && !compiled.help().isEmpty();

@@ -5,5 +5,11 @@ package io.github.kafkak3s.core.diagnostics;
  *
  * @param place the source location
  * @param text a short label for the location
+ * @param isGenerated whether this is the generated manifest that a line of kafka.yaml compiles to
  */
-public record Related(Place place, String text) {}
+public record Related(Place place, String text, boolean isGenerated) {
+  /** Creates a location that is not the generated counterpart of the finding. */
+  public Related(Place place, String text) {
+    this(place, text, false);
+  }
+}

@@ -1,5 +1,6 @@
 package io.github.kafkak3s.core.yaml;
 
+import java.util.Locale;
 import java.util.Optional;
 import java.util.Set;
 import java.util.regex.Pattern;
@@ -30,11 +31,20 @@ public final class ScalarTypes {
 
   private ScalarTypes() {}
 
-  /**
-   * Returns the implicit type of a scalar: {@code a number}, {@code a boolean} or {@code a date}.
-   * Returns empty for strings and null.
-   */
-  public static Optional<String> implicitType(YamlScalar scalar) {
+  /** A type other than string that YAML gives an unquoted scalar. */
+  public enum Type {
+    NUMBER,
+    BOOLEAN,
+    DATE;
+
+    /** Returns the type for messages, such as {@code a number}. */
+    public String displayName() {
+      return "a " + name().toLowerCase(Locale.ROOT);
+    }
+  }
+
+  /** Returns the implicit type of a scalar, or empty for strings and null. */
+  public static Optional<Type> implicitType(YamlScalar scalar) {
     String text = scalar.text();
     if (!scalar.isPlain() || text.isEmpty() || text.length() > MAX_NUMBER_LENGTH) {
       return Optional.empty();
@@ -43,17 +53,17 @@ public final class ScalarTypes {
     char first = text.charAt(0);
     if (first > '9') {
       return text.length() <= MAX_WORD_LENGTH && BOOLEANS.contains(text)
-          ? Optional.of("a boolean")
+          ? Optional.of(Type.BOOLEAN)
           : Optional.empty();
     }
     return other(text);
   }
 
-  private static Optional<String> other(String text) {
+  private static Optional<Type> other(String text) {
     if (INTEGER.matcher(text.replace("_", "")).matches()
         || FRACTION.matcher(text).matches()) {
-      return Optional.of("a number");
+      return Optional.of(Type.NUMBER);
     }
-    return DATE.matcher(text).matches() ? Optional.of("a date") : Optional.empty();
+    return DATE.matcher(text).matches() ? Optional.of(Type.DATE) : Optional.empty();
   }
 }

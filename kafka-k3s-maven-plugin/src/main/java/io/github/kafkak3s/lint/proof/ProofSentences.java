@@ -90,6 +90,6 @@ final class ProofSentences {
         .map(promise -> promise == Promise.CONTROL ? ELECTION : promise.word())
         .toList();
     return MinimalFailure.phrase(subjects)
-        + (subjects.equals(List.of(ELECTION)) ? " stops" : " stop");
+        + (promises.equals(List.of(Promise.CONTROL)) ? " stops" : " stop");
   }
 }

@@ -6,7 +6,6 @@ import io.github.kafkak3s.core.diagnostics.Place;
 import io.github.kafkak3s.core.diagnostics.Related;
 import io.github.kafkak3s.core.diagnostics.Severity;
 import io.github.kafkak3s.core.diagnostics.Texts;
-import io.github.kafkak3s.lint.LintRun;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -62,9 +61,8 @@ public final class FindingText {
       texts.add("  caused by " + finding.cause());
     }
     // Omit links to generated manifests, since users do not edit them.
-    List<Related> others = finding.related().stream()
-        .filter(related -> !related.text().equals(LintRun.COMPILED))
-        .toList();
+    List<Related> others =
+        finding.related().stream().filter(related -> !related.isGenerated()).toList();
     for (Related related : others.stream().limit(MAX_RELATED).toList()) {
       texts.add("  " + shown(related.place()) + ": " + related.text());
     }

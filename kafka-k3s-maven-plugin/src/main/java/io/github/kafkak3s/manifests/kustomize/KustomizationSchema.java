@@ -87,7 +87,10 @@ record KustomizationSchema(BuildNotes notes, boolean isStrict) {
     }
     String wanted = type instanceof YamlScalar word ? TYPES.get(word.text()) : type.kind();
     String found = value instanceof YamlScalar scalar
-        ? ScalarTypes.implicitType(scalar).orElse("a string").replace("date", "string")
+        ? ScalarTypes.implicitType(scalar)
+            .filter(each -> each != ScalarTypes.Type.DATE)
+            .map(ScalarTypes.Type::displayName)
+            .orElse("a string")
         : value.kind();
     if (!found.equals(wanted)) {
       invalid(

@@ -9,6 +9,7 @@ import java.util.Arrays;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.function.UnaryOperator;
 
 /**
@@ -60,7 +61,7 @@ final class YamlEdits {
   static YamlNode eachLegacyBoolean(YamlNode node, UnaryOperator<YamlNode> edit) {
     if (node instanceof YamlScalar word) {
       return word.text().length() < 4
-              && ScalarTypes.implicitType(word).orElse("").equals("a boolean")
+              && ScalarTypes.implicitType(word).equals(Optional.of(ScalarTypes.Type.BOOLEAN))
           ? edit.apply(word)
           : word;
     }

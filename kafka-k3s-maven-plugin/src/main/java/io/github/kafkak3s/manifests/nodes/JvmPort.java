@@ -11,12 +11,27 @@ import java.util.regex.Pattern;
 /**
  * A port that Kafka's JVM opens in addition to the listeners.
  *
- * @param what the owner of the port, for messages
+ * @param owner the component that opens the port
  * @param number the port
  * @param variable the environment variable that sets it
  */
-public record JvmPort(String what, int number, Variable variable) {
-  private static final String JMX_ITSELF = "JMX";
+public record JvmPort(Owner owner, int number, Variable variable) {
+  /** A component of the JVM that opens a port. */
+  public enum Owner {
+    JMX("JMX"),
+    AGENT("the Java agent"),
+    DEBUGGER("the debugger");
+
+    private final String displayName;
+
+    Owner(String displayName) {
+      this.displayName = displayName;
+    }
+
+    public String displayName() {
+      return displayName;
+    }
+  }
 
   /**
    * The variables that hold a JMX port. The images copy {@code KAFKA_JMX_PORT} to {@code JMX_PORT}.
@@ -42,11 +57,11 @@ public record JvmPort(String what, int number, Variable variable) {
     for (Variable variable : node.environment().all()) {
       String text = variable.isSecret() ? "" : variable.value().orElse("");
       if (PORTS.contains(variable.name())) {
-        add(JMX_ITSELF, text.trim(), variable, ports);
+        add(Owner.JMX, text.trim(), variable, ports);
       } else if (OPTIONS.contains(variable.name())) {
-        addAll(JMX_ITSELF, JMX.matcher(text), variable, ports);
-        addAll("the Java agent", AGENT.matcher(text), variable, ports);
-        addAll("the debugger", DEBUGGER.matcher(text), variable, ports);
+        addAll(Owner.JMX, JMX.matcher(text), variable, ports);
+        addAll(Owner.AGENT, AGENT.matcher(text), variable, ports);
+        addAll(Owner.DEBUGGER, DEBUGGER.matcher(text), variable, ports);
       }
     }
     return List.copyOf(ports);
@@ -57,7 +72,7 @@ public record JvmPort(String what, int number, Variable variable) {
   }
 
   public boolean isOfAgent() {
-    return !what.equals(JMX_ITSELF);
+    return owner != Owner.JMX;
   }
 
   /**
@@ -70,15 +85,15 @@ public record JvmPort(String what, int number, Variable variable) {
         && !List.of("KAFKA_JMX_PORT", "EXTRA_ARGS").contains(variable.name());
   }
 
-  private static void addAll(String what, Matcher matcher, Variable variable, List<JvmPort> ports) {
+  private static void addAll(Owner owner, Matcher matcher, Variable variable, List<JvmPort> ports) {
     while (matcher.find()) {
-      add(what, matcher.group(1), variable, ports);
+      add(owner, matcher.group(1), variable, ports);
     }
   }
 
-  private static void add(String what, String number, Variable variable, List<JvmPort> ports) {
+  private static void add(Owner owner, String number, Variable variable, List<JvmPort> ports) {
     if (Ports.number(number) > 0) {
-      ports.add(new JvmPort(what, Ports.number(number), variable));
+      ports.add(new JvmPort(owner, Ports.number(number), variable));
     }
   }
 }

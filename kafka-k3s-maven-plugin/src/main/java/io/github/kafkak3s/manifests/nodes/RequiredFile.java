@@ -1,7 +1,6 @@
 package io.github.kafkak3s.manifests.nodes;
 
 import io.github.kafkak3s.manifests.start.Environment;
-import io.github.kafkak3s.manifests.start.KafkaStart;
 import io.github.kafkak3s.manifests.start.Variable;
 import java.util.ArrayList;
 import java.util.List;
@@ -28,7 +27,7 @@ public record RequiredFile(String path, Variable by) {
     List<RequiredFile> files = new ArrayList<>();
     if (node.image().mapsAllKafkaVariables()) {
       jaasFile(node).ifPresent(files::add);
-      if (node.start().by() == KafkaStart.By.IMAGE) {
+      if (node.isStartedByImage()) {
         stores(node.environment(), files);
       }
     }

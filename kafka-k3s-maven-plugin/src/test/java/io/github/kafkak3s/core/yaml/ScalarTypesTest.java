@@ -12,7 +12,9 @@ class ScalarTypesTest {
     YamlNode root = YamlReader.readAll(
             "a.yaml", "v: " + yaml + "\n", YamlLimits.MANIFESTS, new Findings())
         .get(0);
-    return ScalarTypes.implicitType((YamlScalar) root.at("v")).orElse("");
+    return ScalarTypes.implicitType((YamlScalar) root.at("v"))
+        .map(ScalarTypes.Type::displayName)
+        .orElse("");
   }
 
   @ParameterizedTest

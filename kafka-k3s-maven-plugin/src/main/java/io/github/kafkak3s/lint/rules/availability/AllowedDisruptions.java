@@ -62,6 +62,8 @@ record AllowedDisruptions(
    * exclusive.
    */
   String help(int max) {
-    return (displayName.startsWith(MIN) ? "replace " + MIN + " by " : "set ") + MAX + ": " + max;
+    boolean usesMin =
+        budget.maxUnavailable().isEmpty() && !budget.minAvailable().isEmpty();
+    return (usesMin ? "replace " + MIN + " by " : "set ") + MAX + ": " + max;
   }
 }

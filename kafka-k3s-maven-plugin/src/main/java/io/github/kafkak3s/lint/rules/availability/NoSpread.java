@@ -28,13 +28,32 @@ public final class NoSpread implements ClusterRule {
   /** Limits the pairwise comparison of pod templates on very large input. */
   private static final int MAX_TEMPLATES = 100;
 
+  /** The Kafka nodes whose placement is checked together. */
+  private enum Group {
+    CONTROLLERS("controllers"),
+    BROKERS("brokers"),
+    UNKNOWN_ROLES("Kafka nodes");
+
+    private final String displayName;
+
+    Group(String displayName) {
+      this.displayName = displayName;
+    }
+
+    String consequence() {
+      return this == CONTROLLERS
+          ? "if that node fails, the quorum is lost, and the cluster is down"
+          : "if that node fails, all replicas of some partitions are lost";
+    }
+  }
+
   @Override
   public void check(KafkaCluster cluster, Reporter reporter) {
-    check("controllers", cluster.controllers(), reporter);
+    check(Group.CONTROLLERS, cluster.controllers(), reporter);
     if (!cluster.brokers().equals(cluster.controllers())) {
-      check("brokers", cluster.brokers(), reporter);
+      check(Group.BROKERS, cluster.brokers(), reporter);
     }
-    check("Kafka nodes", cluster.nodesWithUnknownRoles(), reporter);
+    check(Group.UNKNOWN_ROLES, cluster.nodesWithUnknownRoles(), reporter);
   }
 
   /** Returns whether pre-created volumes bind the pods to their nodes. */
@@ -51,13 +70,13 @@ public final class NoSpread implements ClusterRule {
     return false;
   }
 
-  private static void check(String what, List<KafkaNode> nodes, Reporter reporter) {
-    if (isPinnedTogether(what, nodes, reporter)) {
+  private static void check(Group group, List<KafkaNode> nodes, Reporter reporter) {
+    if (isPinnedTogether(group, nodes, reporter)) {
       return;
     }
     Optional<VolumeHosts> bound = VolumeHosts.of(nodes, reporter.bundle());
     if (bound.isPresent() && nodes.size() > 1) {
-      check(what, nodes, bound.get(), reporter);
+      check(group, nodes, bound.get(), reporter);
       return;
     }
     if (isPlacedByVolumes(reporter.bundle(), nodes)) {
@@ -73,12 +92,12 @@ public final class NoSpread implements ClusterRule {
                   .formatted(
                       together.size(),
                       nodes.size(),
-                      what,
+                      group.displayName,
                       selectsOnlyOtherPods(workload)
                           ? "their anti-affinity or topology spread selects other pods"
                           : "no anti-affinity or topology spread"))
           .latent()
-          .consequence(consequence(what))
+          .consequence(group.consequence())
           .help(
               together.get(0).pod().equals(together.get(1).pod())
                   ? "run each Kafka node in a pod of its own: use a StatefulSet"
@@ -90,7 +109,7 @@ public final class NoSpread implements ClusterRule {
    * Reports pod templates whose node constraints force a majority of the pods onto one node,
    * regardless of scheduling preferences. Returns whether a finding was reported.
    */
-  private static boolean isPinnedTogether(String what, List<KafkaNode> nodes, Reporter reporter) {
+  private static boolean isPinnedTogether(Group group, List<KafkaNode> nodes, Reporter reporter) {
     Map<Set<String>, List<KafkaNode>> byHosts = new LinkedHashMap<>();
     for (KafkaNode node : nodes) {
       Optional<Set<String>> hosts = hosts(node.workload());
@@ -107,9 +126,10 @@ public final class NoSpread implements ClusterRule {
             .at(
                 workload.podSpecPlace(),
                 "%s of %s %s have only one node to run on: their pod template allows only %s"
-                    .formatted(pods, nodes.size(), what, String.join(" and ", each.getKey())))
+                    .formatted(
+                        pods, nodes.size(), group.displayName, String.join(" and ", each.getKey())))
             .latent()
-            .consequence(consequence(what))
+            .consequence(group.consequence())
             .help(
                 "allow as many nodes as pods in nodeName, nodeSelector and affinity, and separate the pods with podAntiAffinity");
         if (NoSpareNode.hasAntiAffinityTo(workload, workload)) {
@@ -139,25 +159,19 @@ public final class NoSpread implements ClusterRule {
    * scheduling preferences.
    */
   private static void check(
-      String what, List<KafkaNode> nodes, VolumeHosts bound, Reporter reporter) {
+      Group group, List<KafkaNode> nodes, VolumeHosts bound, Reporter reporter) {
     if (bound.pods() * 2 > nodes.size()) {
       reporter
           .at(
               nodes.get(0).workload().podSpecPlace(),
               "%s of %s %s may run on one node: their PersistentVolumes are on %s"
-                  .formatted(bound.pods(), nodes.size(), what, bound.host()))
+                  .formatted(bound.pods(), nodes.size(), group.displayName, bound.host()))
           .latent()
           .related(bound.volume().object().place(), "one of the volumes")
-          .consequence(consequence(what))
+          .consequence(group.consequence())
           .help("put each PersistentVolume on a node of its own: kubernetes.io/hostname in its"
               + " nodeAffinity");
     }
-  }
-
-  private static String consequence(String what) {
-    return what.equals("controllers")
-        ? "if that node fails, the quorum is lost, and the cluster is down"
-        : "if that node fails, all replicas of some partitions are lost";
   }
 
   /** Returns a large set of Kafka nodes that can run on one Kubernetes node. */

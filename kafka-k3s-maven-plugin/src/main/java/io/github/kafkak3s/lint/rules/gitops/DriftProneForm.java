@@ -24,6 +24,7 @@ import java.util.function.Function;
  * KK9010: reports values that the API server normalizes, which Argo CD can show as permanent drift.
  */
 public final class DriftProneForm implements LintRule {
+  private static final String REMOVE = "remove it";
   private static final Set<String> QUANTITIES = Set.of("requests", "limits", "hard", "capacity");
   private static final Set<String> DROPPED =
       Set.of("requests", "limits", "labels", "annotations", "nodeSelector");
@@ -74,7 +75,7 @@ public final class DriftProneForm implements LintRule {
     } else if (MODES.contains(name) && value instanceof YamlScalar mode) {
       mode(mode, reporter);
     } else if (name.equals("creationTimestamp")) {
-      report(entry.keyPlace(), "creationTimestamp is set by the API server", "nothing", reporter);
+      report(entry.keyPlace(), "creationTimestamp is set by the API server", REMOVE, reporter);
     }
     if (name.equals("volumeClaimTemplates") && value instanceof YamlList claims) {
       claims.items().forEach(claim -> claim(entry.keyPlace(), claim, reporter));
@@ -83,7 +84,7 @@ public final class DriftProneForm implements LintRule {
       ports.items().forEach(port -> protocol(port, reporter));
     }
     if (DROPPED.contains(name) && value instanceof YamlMap map && map.entries().isEmpty()) {
-      report(entry.keyPlace(), name + " is empty; the API server drops it", "nothing", reporter);
+      report(entry.keyPlace(), name + " is empty; the API server drops it", REMOVE, reporter);
     }
   }
 
@@ -96,7 +97,11 @@ public final class DriftProneForm implements LintRule {
     if (!fields.isEmpty()) {
       String name = claim.textAt("metadata", "name");
       String missing = String.join(", ", fields.keySet());
-      report(place, "the API server adds defaults to the claim template " + name, missing, reporter)
+      report(
+              place,
+              "the API server adds defaults to the claim template " + name,
+              "write " + missing,
+              reporter)
           .about(name);
     }
   }
@@ -113,7 +118,7 @@ public final class DriftProneForm implements LintRule {
       String stored = form.apply(text).orElse(text);
       if (!stored.equals(text)) {
         String what = "%s: %s is stored as %s".formatted(entry.name(), Texts.shown(text), stored);
-        report(scalar.place(), what, stored, reporter);
+        report(scalar.place(), what, "write " + stored, reporter);
       }
     }
   }
@@ -124,7 +129,7 @@ public final class DriftProneForm implements LintRule {
       report(
           mode.place(),
           "the mode %s is octal for some parsers and decimal for others".formatted(text),
-          Integer.toString(Integer.parseInt(text.replace("o", ""), 8)),
+          "write " + Integer.parseInt(text.replace("o", ""), 8),
           reporter);
     }
   }
@@ -139,18 +144,18 @@ public final class DriftProneForm implements LintRule {
       report(
           port.place(),
           "the port has no protocol; the API server stores TCP",
-          "protocol: TCP",
+          "write protocol: TCP",
           reporter);
     }
   }
 
   private static Reporter.FindingBuilder report(
-      Place place, String what, String instead, Reporter reporter) {
+      Place place, String what, String help, Reporter reporter) {
     return reporter
         .at(place, what)
         .consequence(
             "Argo CD can compare the text with the stored form and show the object as OutOfSync"
                 + " after every sync")
-        .help(instead.equals("nothing") ? "remove it" : "write " + instead);
+        .help(help);
   }
 }

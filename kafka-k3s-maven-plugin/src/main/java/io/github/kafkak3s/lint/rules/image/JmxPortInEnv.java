@@ -53,7 +53,8 @@ public final class JmxPortInEnv implements TemplateRule {
             .at(
                 port.place(),
                 "the %s can never succeed: %s makes its %s open port %s of %s, which Kafka uses"
-                    .formatted(field, name, tool.get(), port.number(), port.what()))
+                    .formatted(
+                        field, name, tool.get(), port.number(), port.owner().displayName()))
             .related(probe.orElseThrow().place(), "the probe")
             .severity(Severity.ERROR)
             .impact(Impact.CANNOT_RUN)
@@ -84,7 +85,7 @@ public final class JmxPortInEnv implements TemplateRule {
   private static String onlyForKafka(KafkaNode node, JvmPort port) {
     if (port.isOfAgent()) {
       return "move the option of %s to EXTRA_ARGS, which only kafka-server-start reads"
-          .formatted(port.what());
+          .formatted(port.owner().displayName());
     }
     return "set it only in the command that starts Kafka"
         + (node.image().mapsAllKafkaVariables()

@@ -75,8 +75,8 @@ record ListenerCheck(KafkaNode node, Reporter reporter) {
         clash(port, "the listener " + listener.get().name());
       }
       for (JvmPort other : before) {
-        if (other.number() == port.number() && !other.what().equals(port.what())) {
-          clash(port, other.what());
+        if (other.number() == port.number() && other.owner() != port.owner()) {
+          clash(port, other.owner().displayName());
           break;
         }
       }
@@ -89,7 +89,7 @@ record ListenerCheck(KafkaNode node, Reporter reporter) {
         .at(
             port.place(),
             "%s and %s of %s use the same port, %s"
-                .formatted(port.what(), other, node.podName(), port.number()))
+                .formatted(port.owner().displayName(), other, node.podName(), port.number()))
         .consequence("Kafka exits with \"Address already in use\"")
         .help("set another port for one of them");
   }

@@ -8,7 +8,6 @@ import io.github.kafkak3s.lint.Reporter;
 import io.github.kafkak3s.lint.rules.image.ForeignImageVariable;
 import io.github.kafkak3s.lint.rules.quorum.DuplicateNodeId;
 import io.github.kafkak3s.manifests.nodes.KafkaNode;
-import io.github.kafkak3s.manifests.start.KafkaStart;
 import java.util.stream.Stream;
 
 /**
@@ -32,7 +31,7 @@ public final class MissingNodeId implements NodeRule {
           .help(
               node.image().isApache()
                       && node.declared().lacks("process.roles")
-                      && node.start().by() == KafkaStart.By.IMAGE
+                      && node.isStartedByImage()
                   ? "set node.id, process.roles, controller.quorum.voters, controller.listener.names and the listeners: the image uses its defaults only if you set no option at all"
                   : DuplicateNodeId.help(node));
     }

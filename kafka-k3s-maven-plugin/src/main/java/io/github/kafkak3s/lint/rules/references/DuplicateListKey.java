@@ -12,7 +12,6 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
-import java.util.Set;
 import java.util.stream.Collectors;
 
 /**
@@ -20,15 +19,26 @@ import java.util.stream.Collectors;
  * ({@code x-kubernetes-list-map-keys} in the Kubernetes OpenAPI schema).
  */
 public final class DuplicateListKey implements LintRule {
-  private static final String LAST_USED =
-      "kubectl apply uses the last one; server-side apply (Flux, Argo CD on request) rejects the"
-          + " object: duplicate entries for key";
-  private static final String REJECTED = "the API server rejects the object";
-  private static final String ONE_CLAIM = "the StatefulSet creates only one claim for both";
-  private static final String NO_EFFECT = "the duplicate has no effect";
+  /** The effect of a duplicate. */
+  private enum Effect {
+    LAST_USED(
+        "kubectl apply uses the last one; server-side apply (Flux, Argo CD on request) rejects the"
+            + " object: duplicate entries for key"),
+    REJECTED("the API server rejects the object"),
+    ONE_CLAIM("the StatefulSet creates only one claim for both"),
+    NONE("the duplicate has no effect");
 
-  /** The consequences of duplicates that {@code kubectl apply} and Argo CD still accept. */
-  private static final Set<String> ACCEPTED = Set.of(LAST_USED, NO_EFFECT);
+    private final String consequence;
+
+    Effect(String consequence) {
+      this.consequence = consequence;
+    }
+
+    /** Returns whether {@code kubectl apply} and Argo CD still accept the object. */
+    boolean isAccepted() {
+      return this == LAST_USED || this == NONE;
+    }
+  }
 
   @Override
   public void check(ManifestModel bundle, Reporter reporter) {
@@ -36,7 +46,12 @@ public final class DuplicateListKey implements LintRule {
       pod(workload, reporter);
     }
     for (K8sObject service : bundle.set().ofKind("Service")) {
-      check("port", service.node().itemsAt("spec", "ports"), "port protocol", REJECTED, reporter);
+      check(
+          "port",
+          service.node().itemsAt("spec", "ports"),
+          "port protocol",
+          Effect.REJECTED,
+          reporter);
     }
   }
 
@@ -44,24 +59,25 @@ public final class DuplicateListKey implements LintRule {
     YamlNode spec = workload.podSpec();
     List<YamlNode> containers = new ArrayList<>(spec.itemsAt("initContainers"));
     containers.addAll(spec.itemsAt("containers"));
-    check("container", containers, "name", REJECTED, reporter);
+    check("container", containers, "name", Effect.REJECTED, reporter);
     for (YamlNode container : containers) {
-      check("variable", container.itemsAt("env"), "name", LAST_USED, reporter);
-      check("mount", container.itemsAt("volumeMounts"), "mountPath", REJECTED, reporter);
-      check("port", container.itemsAt("ports"), "containerPort protocol", LAST_USED, reporter);
+      check("variable", container.itemsAt("env"), "name", Effect.LAST_USED, reporter);
+      check("mount", container.itemsAt("volumeMounts"), "mountPath", Effect.REJECTED, reporter);
+      check(
+          "port", container.itemsAt("ports"), "containerPort protocol", Effect.LAST_USED, reporter);
     }
-    check("volume", spec.itemsAt("volumes"), "name", REJECTED, reporter);
-    check("pull secret", spec.itemsAt("imagePullSecrets"), "name", LAST_USED, reporter);
-    check("host alias", spec.itemsAt("hostAliases"), "ip", LAST_USED, reporter);
+    check("volume", spec.itemsAt("volumes"), "name", Effect.REJECTED, reporter);
+    check("pull secret", spec.itemsAt("imagePullSecrets"), "name", Effect.LAST_USED, reporter);
+    check("host alias", spec.itemsAt("hostAliases"), "ip", Effect.LAST_USED, reporter);
     List<YamlNode> tolerations = spec.itemsAt("tolerations");
-    check("toleration", tolerations, "key operator value effect", NO_EFFECT, reporter);
+    check("toleration", tolerations, "key operator value effect", Effect.NONE, reporter);
     List<YamlNode> spread = spec.itemsAt("topologySpreadConstraints");
-    check("spread constraint", spread, "topologyKey whenUnsatisfiable", REJECTED, reporter);
+    check("spread constraint", spread, "topologyKey whenUnsatisfiable", Effect.REJECTED, reporter);
     List<YamlNode> claims = workload.claimTemplates().stream()
         .map(claim -> claim.at("metadata"))
         .filter(Objects::nonNull)
         .toList();
-    check("claim template", claims, "name", ONE_CLAIM, reporter);
+    check("claim template", claims, "name", Effect.ONE_CLAIM, reporter);
   }
 
   /**
@@ -69,7 +85,7 @@ public final class DuplicateListKey implements LintRule {
    * fields, separated by spaces.
    */
   private static void check(
-      String what, List<YamlNode> items, String keys, String consequence, Reporter reporter) {
+      String what, List<YamlNode> items, String keys, Effect effect, Reporter reporter) {
     if (items.size() < 2) {
       return;
     }
@@ -81,11 +97,11 @@ public final class DuplicateListKey implements LintRule {
       if (other != null) {
         Reporter.FindingBuilder report = reporter
             .at(item.place(), "the %s %s is defined twice".formatted(what, key))
-            .consequence(consequence)
+            .consequence(effect.consequence)
             .affectsKafka()
-            .help((what.equals("container") ? "rename or " : "") + "remove one of them")
+            .help((item.at("image") != null ? "rename or " : "") + "remove one of them")
             .related(other.place(), "the first one");
-        if (ACCEPTED.contains(consequence)
+        if (effect.isAccepted()
             && reporter.bundle().set().objects().stream().noneMatch(K8sObject::usesFlux)) {
           report.latent();
         }

@@ -49,13 +49,13 @@ final class ManifestValues {
     if (shape == Shape.QUANTITY) {
       return quantity(scalar.text());
     }
-    Optional<String> type = ScalarTypes.implicitType(scalar);
-    boolean isNumber = type.isPresent() && type.get().equals("a number");
-    boolean isBoolean = type.isPresent() && type.get().equals("a boolean");
+    Optional<ScalarTypes.Type> type = ScalarTypes.implicitType(scalar);
+    boolean isNumber = type.equals(Optional.of(ScalarTypes.Type.NUMBER));
+    boolean isBoolean = type.equals(Optional.of(ScalarTypes.Type.BOOLEAN));
     return switch (shape) {
       case TEXT, BYTES ->
         isNumber || isBoolean
-            ? Optional.of(type.get() + " without quotes, not a string")
+            ? Optional.of(type.get().displayName() + " without quotes, not a string")
             : Optional.empty();
       case BOOLEAN -> isBoolean ? Optional.empty() : Optional.of("not true or false");
       case NUMBER -> isNumber ? Optional.empty() : Optional.of("not a number");

@@ -113,7 +113,7 @@ public final class NoSecurityContext implements LintRule {
         .help(
             containers.isEmpty()
                 ? "remove these fields, or run the pods in a separate namespace"
-                : faults.stream().allMatch(fault -> fault.startsWith("hostPort"))
+                : violations.stream().allMatch(Violation::isHostPort)
                     ? "remove hostPort, or run the pods in a separate namespace"
                     : "set securityContext of each container: {allowPrivilegeEscalation: false, "
                         + "capabilities: {drop: [ALL]}, runAsNonRoot: true, runAsUser: "

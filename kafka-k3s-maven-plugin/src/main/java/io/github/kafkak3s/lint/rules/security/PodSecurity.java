@@ -64,8 +64,13 @@ final class PodSecurity {
    * @param container the container's name, or an empty string for a pod-level field
    * @param what the field and its value, as shown in messages
    * @param place the source location of the field, or of the container list for a container's field
+   * @param isHostPort whether the field is a {@code hostPort}, which no security context can allow
    */
-  record Violation(String container, String what, Place place) {}
+  record Violation(String container, String what, Place place, boolean isHostPort) {
+    Violation(String container, String what, Place place) {
+      this(container, what, place, false);
+    }
+  }
 
   /**
    * Returns the distinct violations of a pod template, with container violations first.
@@ -149,7 +154,7 @@ final class PodSecurity {
     for (YamlNode port : container.node().itemsAt("ports")) {
       String number = port.textAt("hostPort");
       if (!number.isEmpty() && !number.equals("0")) {
-        own.accept("hostPort " + number);
+        violations.add(new Violation(container.name(), "hostPort " + number, place, true));
       }
     }
     if (version >= PROBES_WITHOUT_HOST) {

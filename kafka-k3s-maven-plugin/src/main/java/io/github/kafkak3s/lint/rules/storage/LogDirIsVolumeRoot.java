@@ -12,6 +12,7 @@ import io.github.kafkak3s.manifests.nodes.LogDirectory;
 import io.github.kafkak3s.manifests.objects.StorageClass;
 import io.github.kafkak3s.manifests.shell.Command;
 import io.github.kafkak3s.manifests.shell.ScriptRun;
+import io.github.kafkak3s.manifests.shell.ShellText;
 import io.github.kafkak3s.manifests.start.ContainerRun;
 import java.util.Set;
 import java.util.regex.Pattern;
@@ -25,7 +26,7 @@ public final class LogDirIsVolumeRoot implements TemplateRule {
   private static final Pattern LOST_AND_FOUND = Pattern.compile("lost.?(?:found|[*])");
 
   /** Matches commands that may read the names of the files to remove from a pipe. */
-  private static final Pattern PIPED = Pattern.compile("xargs .*\\brm.*|(ba)?sh|rm.*<unknown>.*");
+  private static final Pattern PIPED = Pattern.compile("xargs .*\\brm.*|(ba)?sh");
 
   /** Programs that remove nothing, and {@code find} operators that exclude a name. */
   private static final Set<String> KEEPING = Set.of("chmod", "chown", "ls", "!", "-not", "-prune");
@@ -97,8 +98,7 @@ public final class LogDirIsVolumeRoot implements TemplateRule {
   private static boolean removesLostAndFound(KafkaNode node) {
     for (ContainerRun run : node.runs()) {
       boolean isUnderstood = run.runs().stream().allMatch(ScriptRun::isUnderstood)
-          && run.commands().stream()
-              .noneMatch(each -> PIPED.matcher(each.text()).matches());
+          && run.commands().stream().noneMatch(LogDirIsVolumeRoot::mayRemoveUnknownFiles);
       if (run.commands().stream().anyMatch(LogDirIsVolumeRoot::removes)
           || !isUnderstood
               && run.scripts().stream().anyMatch(each -> isNamed(each.text().raw()))) {
@@ -107,6 +107,12 @@ public final class LogDirIsVolumeRoot implements TemplateRule {
     }
     return node.container().words("lifecycle", "postStart", "exec", "command").stream()
         .anyMatch(word -> isNamed(word.text()));
+  }
+
+  private static boolean mayRemoveUnknownFiles(Command command) {
+    return PIPED.matcher(command.text()).matches()
+        || command.name().startsWith("rm")
+            && !command.arguments().stream().allMatch(ShellText::isKnown);
   }
 
   private static boolean removes(Command command) {

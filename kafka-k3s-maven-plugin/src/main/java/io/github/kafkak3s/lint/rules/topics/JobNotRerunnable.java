@@ -16,8 +16,7 @@ import java.util.regex.Pattern;
 /** KK3111: reports a Job that cannot run again, or that completes even though a command failed. */
 public final class JobNotRerunnable implements LintRule {
   private static final String HOOK = "argocd.argoproj.io/hook";
-  private static final String ADD_SERVER =
-      "add --bootstrap-server <service>:<port> with the Service of the brokers";
+
   private static final String FORCE = "kustomize.toolkit.fluxcd.io/force";
 
   /** Matches a name that ends with a content hash of at least six characters, including a digit. */
@@ -51,15 +50,13 @@ public final class JobNotRerunnable implements LintRule {
 
   private static void rejected(JobScript script, Reporter reporter) {
     for (Command command : script.run().commands()) {
-      Optional<String> error = RefusedCall.of(command, reporter.bundle().nodes());
+      Optional<RefusedCall.Problem> error =
+          RefusedCall.of(command, reporter.bundle().nodes());
       if (error.isPresent()) {
         reporter
-            .at(command.place(), error.get())
+            .at(command.place(), error.get().message())
             .consequence("kafka-topics always fails, and no topic is created")
-            .help(
-                error.get().contains("--bootstrap-server")
-                    ? ADD_SERVER
-                    : "correct the argument of kafka-topics");
+            .help(error.get().help());
         return;
       }
     }

@@ -16,14 +16,19 @@ final class RefusedCall {
   private static final Set<String> REMOVED = Set.of("--zookeeper", "--broker-list");
 
   private static final String SERVER = "--bootstrap-server";
+  private static final String ADD_SERVER =
+      "add --bootstrap-server <service>:<port> with the Service of the brokers";
 
   private RefusedCall() {}
 
+  /** The reason why a call fails, and how to fix it. */
+  record Problem(String message, String help) {}
+
   /**
-   * Returns an error message if the call always fails. Topic configs are validated against the
-   * nodes' Kafka release.
+   * Returns the problem if the call always fails. Topic configs are validated against the nodes'
+   * Kafka release.
    */
-  static Optional<String> of(Command command, List<KafkaNode> nodes) {
+  static Optional<Problem> of(Command command, List<KafkaNode> nodes) {
     if (!command.name().matches("kafka-topics(\\.sh)?")) {
       return Optional.empty();
     }
@@ -32,14 +37,15 @@ final class RefusedCall {
     for (int i = 0; i < arguments.size(); i++) {
       String word = arguments.get(i).shown("");
       if (REMOVED.contains(word)) {
-        return Optional.of("kafka-topics has no option %s, only %s".formatted(word, SERVER));
+        return Optional.of(new Problem(
+            "kafka-topics has no option %s, only %s".formatted(word, SERVER), ADD_SERVER));
       }
       String before = i > 0 ? arguments.get(i - 1).shown("") : "";
       Optional<String> refused = arguments.get(i).isKnown() && command.text().contains("--create")
           ? ofTopic(word.startsWith("--") ? word : before + "=" + word, nodes)
           : Optional.empty();
       if (refused.isPresent()) {
-        return refused;
+        return Optional.of(new Problem(refused.get(), "correct the argument of kafka-topics"));
       }
       // Kafka's tools accept abbreviated option names.
       hasServer |= word.startsWith("--b")
@@ -48,7 +54,9 @@ final class RefusedCall {
           || word.equals("--version")
           || !arguments.get(i).isKnown() && !before.startsWith("-");
     }
-    return hasServer ? Optional.empty() : Optional.of("kafka-topics is called without " + SERVER);
+    return hasServer
+        ? Optional.empty()
+        : Optional.of(new Problem("kafka-topics is called without " + SERVER, ADD_SERVER));
   }
 
   /**
