@@ -34,6 +34,10 @@ final class Linter {
   private static final Comparator<ObjectFinding> BY_FINDING =
       Comparator.comparing(ObjectFinding::finding);
 
+  private static final Comparator<ObjectFinding> WORST_FIRST = Comparator.comparing(
+      ObjectFinding::finding,
+      Comparator.comparing(Finding::severity).thenComparing(Finding::impact));
+
   /** The rules, ordered so that each comes before the rules it supersedes. */
   private final List<ListedRule> rules;
 
@@ -146,9 +150,10 @@ final class Linter {
       VariableNames names) {
     Set<ObjectFinding> distinct = new LinkedHashSet<>();
     for (Reporter.FindingBuilder each : builders) {
-      ObjectFinding found =
-          objects.locate(each.finding(names), each.about(), each.object(), others::contains);
-      if (each.isAboutKafka() || !others.contains(found.object())) {
+      ObjectFinding found = objects
+          .locate(each.finding(names), each.about(), each.object(), others::contains)
+          .withHost(each.host());
+      if (each.isAboutKafka() || others.concernsKafka(found)) {
         distinct.add(found);
       }
     }
@@ -210,7 +215,7 @@ final class Linter {
     return met;
   }
 
-  /** Keeps the most severe finding per object and attaches the others as related locations. */
+  /** Keeps the worst finding per object and attaches the others as related locations. */
   private static List<ObjectFinding> merged(List<ObjectFinding> findings) {
     Map<Object, List<ObjectFinding>> byObject = new LinkedHashMap<>();
     for (ObjectFinding found : findings) {
@@ -231,8 +236,7 @@ final class Linter {
     ObjectFinding first = worst.canonical();
     for (ObjectFinding found : findings) {
       first = BY_FINDING.compare(found.canonical(), first) < 0 ? found.canonical() : first;
-      boolean isWorse = found.finding().severity().compareTo(worst.finding().severity()) < 0;
-      worst = isWorse ? found : worst;
+      worst = WORST_FIRST.compare(found, worst) < 0 ? found : worst;
     }
     List<Related> related = new ArrayList<>(worst.finding().related());
     for (ObjectFinding other : findings) {

@@ -5,14 +5,13 @@ import io.github.kafkak3s.core.diagnostics.Place;
 import io.github.kafkak3s.manifests.objects.K8sObject;
 import java.util.List;
 import java.util.Optional;
-import java.util.regex.Matcher;
-import java.util.regex.Pattern;
 
 /**
  * A finding together with the Kubernetes objects it refers to. Used while a bundle is being
  * checked.
  *
  * @param about the name of the affected value, if the rule provided it
+ * @param host the affected host name, if the rule provided it
  * @param object the object that contains the finding's location
  * @param written the object as written in the source file; an overlay may rename it or move the
  *     value into another object
@@ -25,6 +24,7 @@ import java.util.regex.Pattern;
 record ObjectFinding(
     Finding finding,
     String about,
+    String host,
     Optional<K8sObject> object,
     Optional<K8sObject> written,
     Place place,
@@ -32,25 +32,26 @@ record ObjectFinding(
     String key) {
   private static final String BUILT = ", as built by ";
 
-  /** Matches host names in messages. The lengths are bounded to keep matching fast. */
-  private static final Pattern HOST = Pattern.compile(
-      "(?<![A-Za-z0-9.-])[a-z0-9-]{1,63}(?:\\.[a-z0-9-]{1,63}){1,7}(?![A-Za-z0-9-])");
-
   /** Creates a finding that is located in the bundle itself. */
   ObjectFinding(
       Finding finding, String about, Optional<K8sObject> object, Optional<K8sObject> written) {
-    this(finding, about, object, written, finding.place(), Optional.empty(), "");
+    this(finding, about, "", object, written, finding.place(), Optional.empty(), "");
   }
 
   /** Returns a copy that wraps a different finding. */
   ObjectFinding with(Finding other) {
-    return new ObjectFinding(other, about, object, written, place, first, key);
+    return new ObjectFinding(other, about, host, object, written, place, first, key);
+  }
+
+  /** Returns a copy that is about the given host name. */
+  ObjectFinding withHost(String name) {
+    return new ObjectFinding(finding, about, name, object, written, place, first, key);
   }
 
   /** Returns a copy with its fingerprint key computed. */
   ObjectFinding keyed() {
     return new ObjectFinding(
-        finding, about, object, written, place, first, Fingerprint.key(canonical()));
+        finding, about, host, object, written, place, first, Fingerprint.key(canonical()));
   }
 
   /** Returns the finding that suppressions and baselines are matched against. */
@@ -64,6 +65,7 @@ record ObjectFinding(
     return new ObjectFinding(
         finding,
         about,
+        host,
         object,
         written,
         place,
@@ -111,9 +113,13 @@ record ObjectFinding(
     return finding.rule().id();
   }
 
-  /** Returns whether two findings may refer to the same named value. */
+  /** Returns whether two findings may refer to the same named value and host. */
   boolean mayShareValue(ObjectFinding other) {
-    return about.isEmpty() || other.about.isEmpty() || about.equals(other.about);
+    return mayBeEqual(about, other.about) && mayBeEqual(host, other.host);
+  }
+
+  private static boolean mayBeEqual(String one, String other) {
+    return one.isEmpty() || other.isEmpty() || one.equals(other);
   }
 
   /** Returns a key that is equal for all findings at the same value location. */
@@ -123,20 +129,13 @@ record ObjectFinding(
   }
 
   /**
-   * Returns the Service label of the first pod host name in the message, such as
-   * {@code <pod>.<service>} or {@code <pod>.<service>.<namespace>.svc…}. Returns an empty string if
-   * there is none.
+   * Returns the Service label of the finding's host if it has the form {@code <pod>.<service>} or
+   * {@code <pod>.<service>.<namespace>.svc…}. Returns an empty string for any other host.
    */
   Object serviceKey() {
-    Matcher host = HOST.matcher(finding.message() + " " + finding.consequence());
-    while (host.find()) {
-      int domain = (host.group() + ".").indexOf(".svc.");
-      String[] labels = host.group().split("\\.");
-      if (domain < 0 || host.group().substring(0, domain).split("\\.").length > 2) {
-        return labels[1];
-      }
-    }
-    return "";
+    List<String> labels = List.of(host.split("\\."));
+    boolean isServiceName = labels.indexOf("svc") == 2;
+    return labels.size() < 2 || isServiceName ? "" : labels.get(1);
   }
 
   /**

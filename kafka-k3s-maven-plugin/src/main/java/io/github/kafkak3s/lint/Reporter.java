@@ -10,6 +10,7 @@ import io.github.kafkak3s.manifests.ManifestModel;
 import io.github.kafkak3s.manifests.objects.K8sObject;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Locale;
 import java.util.Optional;
 
 /** Collects the findings of one rule in one bundle. */
@@ -71,6 +72,7 @@ public final class Reporter {
     private Finding finding;
     private String help = "";
     private String about = "";
+    private String host = "";
     private boolean affectsKafka;
 
     private FindingBuilder(Place place, String message) {
@@ -139,6 +141,14 @@ public final class Reporter {
     }
 
     /**
+     * Names the host that the finding is about, so that findings about other hosts do not hide it.
+     */
+    public FindingBuilder host(String name) {
+      host = name.toLowerCase(Locale.ROOT);
+      return this;
+    }
+
+    /**
      * Reports the finding even on a non-Kafka workload, because it affects Kafka or fails the whole
      * sync.
      */
@@ -163,6 +173,10 @@ public final class Reporter {
 
     String about() {
       return about;
+    }
+
+    String host() {
+      return host;
     }
 
     boolean isAboutKafka() {

@@ -3,8 +3,10 @@ package io.github.kafkak3s.lint;
 import io.github.kafkak3s.core.diagnostics.Finding;
 import io.github.kafkak3s.core.diagnostics.Impact;
 import io.github.kafkak3s.core.diagnostics.Severity;
+import io.github.kafkak3s.manifests.ZooKeeper;
 import io.github.kafkak3s.manifests.nodes.KafkaCluster;
 import io.github.kafkak3s.manifests.nodes.KafkaNode;
+import io.github.kafkak3s.manifests.objects.Deployer;
 import io.github.kafkak3s.manifests.objects.K8sObject;
 import io.github.kafkak3s.manifests.objects.Reference;
 import io.github.kafkak3s.manifests.objects.Workload;
@@ -27,6 +29,14 @@ final class StartBlockers {
    */
   String of(KafkaCluster cluster) {
     Set<String> ids = new TreeSet<>();
+    for (ObjectFinding each : found.findings()) {
+      if (each.finding().impact() == Impact.NOT_APPLIED) {
+        ids.add(each.ruleId());
+      }
+    }
+    if (!ids.isEmpty()) {
+      return "is not applied (" + String.join(", ", ids) + ")";
+    }
     Set<Workload> stopped = affected(cluster, Set.of(Impact.CANNOT_RUN, Impact.REJECTED), ids);
     String fate;
     if (!stopped.isEmpty()) {
@@ -39,8 +49,7 @@ final class StartBlockers {
       fate = "has pods that never become ready";
     } else {
       affected(cluster, Set.of(Impact.CANNOT_SERVE), ids);
-      // The proof already names the topic of KK3006, and the other two only matter under load.
-      ids.removeAll(Set.of("KK3006", "KK7010", "KK7019"));
+
       fate = "does not serve all of its clients";
     }
     return ids.isEmpty() ? "" : fate + " (" + String.join(", ", ids) + ")";
@@ -52,13 +61,18 @@ final class StartBlockers {
    */
   private Set<Workload> affected(KafkaCluster cluster, Set<Impact> impacts, Set<String> ids) {
     Set<Workload> affected = new LinkedHashSet<>();
+    // Kafka stops with its ZooKeeper. If that has several workloads, a majority may remain.
+    List<Workload> zooKeeper = ZooKeeper.usedBy(found.subject().bundle(), cluster.nodes());
     for (ObjectFinding each : found.findings()) {
       Finding finding = each.finding();
       if (each.object().isPresent()
           && finding.severity() == Severity.ERROR
           && impacts.contains(finding.impact())) {
+        boolean stopsZooKeeper = zooKeeper.size() == 1
+            && finding.impact() == Impact.CANNOT_RUN
+            && needs(zooKeeper.get(0), each.object().get(), finding.impact());
         for (Workload workload : cluster.workloads()) {
-          if (needs(workload, each.object().get(), finding.impact())) {
+          if (stopsZooKeeper || needs(workload, each.object().get(), finding.impact())) {
             affected.add(workload);
             ids.add(each.ruleId());
           }
@@ -69,6 +83,10 @@ final class StartBlockers {
   }
 
   private boolean needs(Workload workload, K8sObject object, Impact impact) {
+    if (!Deployer.of(object).isEmpty()) {
+      return found.subject().bundle().set().deployers().stream()
+          .anyMatch(deployer -> deployer.object().equals(object));
+    }
     if (object.is("NetworkPolicy")) {
       // A policy that the API server rejects blocks nothing.
       return impact != Impact.REJECTED

@@ -1,7 +1,10 @@
 package io.github.kafkak3s.lint;
 
+import io.github.kafkak3s.core.diagnostics.Impact;
+import io.github.kafkak3s.core.diagnostics.Severity;
 import io.github.kafkak3s.core.kafka.KafkaTool;
 import io.github.kafkak3s.manifests.ManifestModel;
+import io.github.kafkak3s.manifests.ZooKeeper;
 import io.github.kafkak3s.manifests.dns.ResolvedHost;
 import io.github.kafkak3s.manifests.nodes.KafkaNode;
 import io.github.kafkak3s.manifests.nodes.NodeOption;
@@ -23,14 +26,23 @@ import java.util.regex.Pattern;
  * The objects in a bundle that are unrelated to Kafka. A workload is unrelated if it runs neither
  * Kafka nor its tools and no Kafka node connects to it; so are the objects that only such workloads
  * use. Findings about them are reported only if marked with
- * {@link Reporter.FindingBuilder#affectsKafka}.
+ * {@link Reporter.FindingBuilder#affectsKafka}. ZooKeeper counts as unrelated, except for findings
+ * that stop it or lose its data.
  */
 final class UnrelatedWorkloads {
   private static final Pattern NOT_HOST = Pattern.compile("[^A-Za-z0-9.-]+");
   private static final Pattern NOT_PROGRAM = Pattern.compile("[^A-Za-z0-9._-]+");
 
+  private static final Set<Impact> FATAL = Set.of(
+      Impact.NOT_APPLIED,
+      Impact.RECORDS_LOST,
+      Impact.CANNOT_RUN,
+      Impact.NEVER_READY,
+      Impact.REJECTED);
+
   private final ManifestModel bundle;
   private final Set<K8sObject> objects = new HashSet<>();
+  private final Set<K8sObject> ofZooKeeper = new HashSet<>();
 
   UnrelatedWorkloads(ManifestModel bundle) {
     this.bundle = bundle;
@@ -42,12 +54,21 @@ final class UnrelatedWorkloads {
         addObjects(workload, belongsToKafka(workload, hosts) ? ofKafka : objects);
       }
       objects.removeAll(ofKafka);
+      ZooKeeper.usedBy(bundle, bundle.firstNodes()).forEach(each -> addObjects(each, ofZooKeeper));
     }
   }
 
   /** Returns whether an object is unrelated to Kafka. */
   boolean contains(Optional<K8sObject> object) {
     return object.isPresent() && objects.contains(object.get());
+  }
+
+  /** Returns whether a finding concerns Kafka, judging by its object and impact. */
+  boolean concernsKafka(ObjectFinding found) {
+    return !contains(found.object())
+        || ofZooKeeper.contains(found.object().get())
+            && found.finding().severity() != Severity.INFO
+            && FATAL.contains(found.finding().impact());
   }
 
   /** Returns the hosts to which Kafka nodes connect. */
@@ -68,7 +89,7 @@ final class UnrelatedWorkloads {
 
   private boolean belongsToKafka(Workload workload, List<ResolvedHost> hosts) {
     boolean runsKafka = !bundle.nodesOf(workload).isEmpty();
-    if (runsKafka || workload.containers().stream().anyMatch(UnrelatedWorkloads::runsZooKeeper)) {
+    if (runsKafka || workload.containers().stream().anyMatch(ZooKeeper::runsIn)) {
       return runsKafka;
     }
     // Kafka in an unsupported image may not have been recognized.
@@ -76,16 +97,6 @@ final class UnrelatedWorkloads {
     return mayBeKafka
         || workload.allContainers().stream().anyMatch(UnrelatedWorkloads::hasTools)
         || hosts.stream().anyMatch(host -> host.refersTo(workload));
-  }
-
-  /**
-   * Returns whether a container runs ZooKeeper, even from a Kafka image. Kafka 3.9 is the last
-   * release to support it (KK3019).
-   */
-  private static boolean runsZooKeeper(Container container) {
-    return container.image().repository().endsWith("zookeeper")
-        || container.commandLine().stream()
-            .anyMatch(word -> word.text().contains("zookeeper-server-start"));
   }
 
   private static boolean hasTools(Container container) {

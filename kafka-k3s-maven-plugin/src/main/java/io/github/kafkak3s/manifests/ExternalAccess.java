@@ -47,6 +47,15 @@ public record ExternalAccess(
         .toList();
   }
 
+  /** Returns the access paths of {@link #to} that no NetworkPolicy blocks. */
+  public static List<ExternalAccess> openTo(
+      ManifestModel bundle, List<Route> routes, KafkaNode node) {
+    PolicyView policies = new PolicyView(bundle);
+    return to(bundle, routes, node).stream()
+        .filter(each -> !policies.blocks(each, node.workload()))
+        .toList();
+  }
+
   /** Returns the HTTP routes that target the listeners of a Kafka node. */
   public static List<ExternalAccess> httpRoutesTo(
       ManifestModel bundle, List<Route> routes, KafkaNode node) {

@@ -38,6 +38,9 @@ public record PolicyView(ManifestModel bundle) {
    * outside a given workload.
    */
   private record Peer(Optional<Workload> workload, String namespace, Optional<Workload> except) {
+    /** A source outside the namespace of the policy. */
+    static final Peer OUTSIDE = new Peer(Optional.empty(), "", Optional.empty());
+
     static Peer of(Workload workload) {
       return new Peer(Optional.of(workload), "", Optional.empty());
     }
@@ -56,6 +59,18 @@ public record PolicyView(ManifestModel bundle) {
   /** Returns the policy that closes a workload's port to all pods of other workloads, if any. */
   public Optional<Block> blockingOtherPods(Workload target, int port) {
     return blocking("ingress", target, "TCP", port, Peer.anyExcept(target));
+  }
+
+  /** Returns whether the policies keep all external clients of an access path from its listener. */
+  public boolean blocks(ExternalAccess access, Workload target) {
+    int port = access.listener().bind().port();
+    if (target.isOnHostNetwork() || !bundle.set().hasAll("NetworkPolicy")) {
+      return false;
+    }
+    // A proxy is a pod in any namespace. Other paths arrive from a node or from ServiceLB's pods.
+    return access.type() == ExternalAccess.Type.ROUTE
+        ? blockingOtherPods(target, port).isPresent()
+        : blocking("ingress", target, "TCP", port, Peer.OUTSIDE).isPresent();
   }
 
   /** Returns the policy that blocks a workload's access to the cluster DNS, if any. */
@@ -139,6 +154,9 @@ public record PolicyView(ManifestModel bundle) {
 
   /** Returns whether an entry of {@code from} or {@code to} may select the peer. */
   private boolean maySelect(YamlNode peer, String namespace, Peer other) {
+    if (other.equals(Peer.OUTSIDE)) {
+      return peer.at("namespaceSelector") != null;
+    }
     if (other.except().isPresent()) {
       return !selectsOnly(peer, other.except().get());
     }

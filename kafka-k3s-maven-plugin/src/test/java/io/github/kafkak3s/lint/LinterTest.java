@@ -103,6 +103,32 @@ class LinterTest {
   }
 
   @Test
+  void keepsFindingWithWorstImpactPerObject() {
+    StubRule rule = new StubRule("KK5014", reporter -> {
+      reporter.at(at(5, "/data/a"), "clients").impact(Impact.CANNOT_SERVE);
+      reporter.at(at(6, "/data/b"), "brokers").impact(Impact.CANNOT_REPLICATE);
+      reporter.at(at(6, "/data/b"), "a warning").impact(Impact.RECORDS_LOST).severity(WARNING);
+    });
+    assertEquals(
+        List.of("brokers"), findings(rule).stream().map(Finding::message).toList());
+  }
+
+  @Test
+  void serviceScopeComparesHostsAndIgnoresMessages() {
+    StubRule exact = new StubRule(
+        "KK5016",
+        reporter -> reporter.at(at(5, "/data/a"), "controller.quorum.voters").host("a-0.peers"));
+    StubRule other = new StubRule("KK5002", reporter -> {
+      reporter.at(at(5, "/data/a"), "controller.quorum.voters").host("a-0.other");
+      reporter.at(at(6, "/data/b"), "a Service").host("kafka.peers.svc");
+      reporter.at(at(12, "/data/a"), "the same Service").host("a-1.peers.shop.svc.cluster.local");
+    });
+    assertEquals(
+        List.of("x.yaml:5 KK5002 error", "x.yaml:5 KK5016 error", "x.yaml:6 KK5002 error"),
+        lint(exact.before("service:KK5002"), other.perValue()));
+  }
+
+  @Test
   void moreSpecificRuleWinsForSameValue() {
     StubRule exact = new StubRule("KK3001", reporter -> reporter.at(at(5, "/data/a"), "x"));
     StubRule other = new StubRule("KK3009", reporter -> {

@@ -89,6 +89,34 @@ class SiblingBundlesTest {
   }
 
   @Test
+  void importsFluxAndArgoCdObjectsThatApplyTheDirectory() throws IOException {
+    String flux = """
+        apiVersion: kustomize.toolkit.fluxcd.io/v1
+        kind: Kustomization
+        metadata: {name: kafka}
+        spec: {sourceRef: {name: git}, path: %s}
+        """;
+    write("bus/a.yaml", PODS);
+    write("other/bus/a.yaml", PODS);
+    write("teams/shop/kafka/a.yaml", PODS);
+    write("clusters/exact.yaml", flux.formatted("./k8s/bus/"));
+    write("clusters/parent.yaml", flux.formatted("./k8s/teams"));
+    write("clusters/root.yaml", flux.formatted("./"));
+    write("clusters/argo.yaml", """
+        apiVersion: argoproj.io/v1alpha1
+        kind: Application
+        metadata: {name: kafka}
+        spec: {source: {repoURL: git, path: module/k8s/other/bus}}
+        """);
+    assertEquals(
+        Map.of(
+            "k8s/bus", "k8s/clusters/exact.yaml",
+            "k8s/other/bus", "k8s/clusters/argo.yaml",
+            "k8s/teams/shop/kafka", "k8s/clusters/parent.yaml"),
+        sharedFiles());
+  }
+
+  @Test
   void importsObjectsFromNearestDirectory() throws IOException {
     for (String name : List.of("dev", "prod")) {
       write(name + "/statefulsets/a.yaml", PODS);

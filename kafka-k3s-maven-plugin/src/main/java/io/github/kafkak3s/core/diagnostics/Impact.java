@@ -5,6 +5,8 @@ package io.github.kafkak3s.core.diagnostics;
  * console.
  */
 public enum Impact {
+  /** Kustomize rejects the directory, so no other problem in it can occur until this is fixed. */
+  NOT_APPLIED,
   /** An ordinary event, such as a restart, loses records. */
   RECORDS_LOST,
   /** Pods cannot start or cannot form a quorum. */
@@ -13,8 +15,10 @@ public enum Impact {
   CANNOT_REPLICATE,
   /** Kafka starts, but its pods never become ready. */
   NEVER_READY,
-  /** Kafka starts, but clients fail, at once or under load. */
+  /** Kafka starts, but clients fail. */
   CANNOT_SERVE,
+  /** Kafka serves its clients, but not under load or not for every topic. */
+  DEGRADED,
   /** Kafka works, but not for clients outside of the Kubernetes cluster. */
   NO_EXTERNAL_ACCESS,
   /** The API server rejects an object. */

@@ -11,7 +11,7 @@ import java.util.random.RandomGenerator;
 
 /**
  * Generates and validates cluster ids: 16 bytes in unpadded base64url (22 characters), as printed
- * by {@code org.apache.kafka.common.Uuid}. Kafka itself accepts any string.
+ * by {@code org.apache.kafka.common.Uuid}. Kafka 3.7 and later accept any string.
  */
 public final class ClusterIds {
   private static final int BYTES = 16;
@@ -68,6 +68,11 @@ public final class ClusterIds {
       return Optional.of("begins with a hyphen, which kafka-storage parses as an option");
     }
     return isReserved(bytes) ? Optional.of("is reserved by Kafka") : Optional.empty();
+  }
+
+  /** Returns whether Kafka's {@code Uuid.fromString} accepts an id. */
+  public static boolean isUuid(String id) {
+    return decode(id).length == BYTES;
   }
 
   /**

@@ -12,6 +12,7 @@ import io.github.kafkak3s.manifests.kustomize.KustomizeBuild;
 import io.github.kafkak3s.manifests.kustomize.KustomizeFiles;
 import io.github.kafkak3s.manifests.kustomize.Kustomized;
 import io.github.kafkak3s.manifests.kustomize.ListedFiles;
+import io.github.kafkak3s.manifests.objects.Deployer;
 import io.github.kafkak3s.manifests.objects.K8sObject;
 import io.github.kafkak3s.manifests.objects.Workload;
 import java.nio.charset.StandardCharsets;
@@ -173,6 +174,15 @@ public record ManifestSet(
     return !kustomizations.isEmpty() || objects.stream().anyMatch(K8sObject::usesFlux);
   }
 
+  /** Returns whether a file is a kustomization, or a resource or patch that one of them lists. */
+  public boolean isReadByKustomize(String file) {
+    return FileNames.isKustomization(file)
+        || kustomizations.stream()
+            .map(each -> KustomizeFiles.of(FileNames.directory(each.file()), each.node()))
+            .anyMatch(
+                files -> files.included().contains(file) || files.auxiliary().contains(file));
+  }
+
   /** Returns all objects, including objects in files that no kustomization lists. */
   public List<K8sObject> written() {
     Set<K8sObject> all = new LinkedHashSet<>(objects);
@@ -296,6 +306,19 @@ public record ManifestSet(
     return later;
   }
 
+  /** Returns the Flux Kustomizations and Argo CD Applications that apply this directory. */
+  public List<Deployer> deployers() {
+    return objects.stream()
+        .flatMap(object -> Deployer.of(object).stream())
+        .filter(each -> isShared(each.object()) || each.mayPointTo(directory))
+        .toList();
+  }
+
+  /** Returns whether an object comes from another directory, which may be applied separately. */
+  public boolean isShared(K8sObject object) {
+    return sharedFiles.containsKey(object.file());
+  }
+
   /** Returns all objects that create pods, in order. */
   public List<Workload> workloads() {
     return distinct().stream().flatMap(object -> object.workload().stream()).toList();
@@ -306,6 +329,7 @@ public record ManifestSet(
    * objects of that kind.
    */
   public boolean hasAll(String kind) {
-    return !kustomized.external().containsValue("") && !kustomized.external().containsValue(kind);
+    return kustomized.external().values().stream()
+        .noneMatch(source -> source.kind().isEmpty() || source.kind().equals(kind));
   }
 }

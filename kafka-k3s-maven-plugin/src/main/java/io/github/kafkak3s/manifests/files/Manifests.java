@@ -2,6 +2,7 @@ package io.github.kafkak3s.manifests.files;
 
 import io.github.kafkak3s.core.diagnostics.Finding;
 import io.github.kafkak3s.core.diagnostics.Findings;
+import io.github.kafkak3s.core.diagnostics.Impact;
 import io.github.kafkak3s.core.diagnostics.Place;
 import io.github.kafkak3s.core.diagnostics.Rule;
 import io.github.kafkak3s.core.diagnostics.Severity;
@@ -9,6 +10,7 @@ import io.github.kafkak3s.core.yaml.YamlLimits;
 import io.github.kafkak3s.core.yaml.YamlNode;
 import io.github.kafkak3s.core.yaml.YamlReader;
 import io.github.kafkak3s.manifests.kustomize.FileNames;
+import io.github.kafkak3s.manifests.kustomize.JsonEscapes;
 import io.github.kafkak3s.manifests.kustomize.ListedFiles;
 import java.nio.file.Path;
 import java.util.HashMap;
@@ -62,13 +64,14 @@ public final class Manifests {
       Findings findings) {
     Map<String, List<YamlNode>> documents = new LinkedHashMap<>();
     Findings faults = new Findings();
+    boolean hasKustomization = texts.keySet().stream().anyMatch(FileNames::isKustomization);
     for (Map.Entry<String, String> text : texts.entrySet()) {
       Findings ofFile = new Findings();
       documents.put(
           text.getKey(),
           YamlReader.readAll(
               text.getKey(),
-              text.getValue(),
+              JsonEscapes.forYaml(text.getValue(), hasKustomization),
               YamlLimits.MANIFESTS,
               ofFile,
               ManifestRules.DUPLICATE_OBJECT));
@@ -76,16 +79,19 @@ public final class Manifests {
     }
     ManifestSet set = ManifestSet.of(directory, new ListedFiles(texts, documents, data, ignored));
     Map<String, String[]> lines = new HashMap<>();
+    Map<String, Boolean> isRead = new HashMap<>();
     for (Finding fault : faults.sorted()) {
       boolean isKey = fault.rule().equals(ManifestRules.DUPLICATE_OBJECT);
-      findings.add(
-          isKey
-              ? duplicateKey(
-                  fault,
-                  set.usesKustomize(),
-                  lines.computeIfAbsent(
-                      fault.place().file(), file -> LINE_BREAK.split(texts.get(file), -1)))
-              : ofRule(ManifestRules.NOT_A_MANIFEST, fault).withConsequence(REJECTED));
+      Finding finding = isKey
+          ? duplicateKey(
+              fault,
+              set.usesKustomize(),
+              lines.computeIfAbsent(
+                  fault.place().file(), file -> LINE_BREAK.split(texts.get(file), -1)))
+          : ofRule(ManifestRules.NOT_A_MANIFEST, fault).withConsequence(REJECTED);
+      boolean stopsBuild = finding.severity() == Severity.ERROR
+          && isRead.computeIfAbsent(fault.place().file(), set::isReadByKustomize);
+      findings.add(stopsBuild ? finding.withImpact(Impact.NOT_APPLIED) : finding);
     }
     return set;
   }

@@ -2,6 +2,7 @@ package io.github.kafkak3s.manifests.files;
 
 import io.github.kafkak3s.core.kubernetes.ApiGroups;
 import io.github.kafkak3s.manifests.kustomize.FileNames;
+import io.github.kafkak3s.manifests.objects.Deployer;
 import io.github.kafkak3s.manifests.objects.DisruptionBudget;
 import io.github.kafkak3s.manifests.objects.K8sObject;
 import io.github.kafkak3s.manifests.objects.NetworkPolicy;
@@ -32,7 +33,8 @@ import java.util.function.Predicate;
  *
  * <p>A bundle with pods receives the objects that its pods reference by name, from the nearest
  * directory. It also receives objects that select its pods, from parent directories and directories
- * without pods. A bundle's own definition always wins. This class is thread-safe.
+ * without pods, and the Flux and Argo CD objects that apply its directory. A bundle's own
+ * definition always wins. This class is thread-safe.
  */
 public final class SiblingBundles {
   /** The maximum number of bytes to search. Files beyond this limit are not searched. */
@@ -51,6 +53,7 @@ public final class SiblingBundles {
   private static final int MAX_IMPORTED = 10_000;
 
   private final List<ManifestSource> all = new ArrayList<>();
+  private final Set<String> directories = new HashSet<>();
   private final Map<String, ManifestSource> withPods = new HashMap<>();
 
   /** Bundles without pods, keyed by the nearest ancestor directory whose subtree has pods. */
@@ -61,6 +64,7 @@ public final class SiblingBundles {
   private final Map<String, List<Part>> read = new ConcurrentHashMap<>();
   private final Map<String, String> files = new ConcurrentHashMap<>();
   private final AtomicInteger reads = new AtomicInteger();
+  private List<Deployer> deployers;
 
   /**
    * An object that another bundle may import.
@@ -75,6 +79,7 @@ public final class SiblingBundles {
       return;
     }
     all.addAll(sources);
+    all.forEach(source -> directories.add(Deployer.normalized(source.directory())));
     AtomicLong left = new AtomicLong(MAX_TEXT);
     all.parallelStream().forEach(source -> source.load(left));
     Set<String> above = new HashSet<>();
@@ -99,12 +104,12 @@ public final class SiblingBundles {
 
   /** Returns a directory and its ancestors, nearest first. */
   private static List<String> selfAndAncestors(String directory) {
-    List<String> directories = new ArrayList<>(List.of(directory));
+    List<String> paths = new ArrayList<>(List.of(directory));
     for (String each = directory; !each.isEmpty(); ) {
       each = FileNames.directory(each);
-      directories.add(each);
+      paths.add(each);
     }
-    return directories;
+    return paths;
   }
 
   /** Returns the bundle extended with related objects from other directories. */
@@ -129,7 +134,37 @@ public final class SiblingBundles {
         add(parts(withPods.get(directory)), set, workloads, most, found);
       }
     }
+    for (Deployer deployer : deployers()) {
+      if (!set.texts().containsKey(deployer.object().file())
+          && applies(deployer, set.directory())) {
+        found.add(deployer.object());
+      }
+    }
     return found.isEmpty() ? set : set.with(found, texts(found));
+  }
+
+  private synchronized List<Deployer> deployers() {
+    if (deployers == null) {
+      deployers = all.stream()
+          .filter(source -> source.mentions("sourceRef") || source.mentions("repoURL"))
+          .flatMap(source -> parts(source).stream())
+          .flatMap(part -> Deployer.of(part.object()).stream())
+          .toList();
+    }
+    return deployers;
+  }
+
+  /**
+   * Returns whether a deployer applies a directory. If its path has no manifests of its own, Flux
+   * applies all directories below the path.
+   */
+  private boolean applies(Deployer deployer, String directory) {
+    if (directories.contains(deployer.path())) {
+      return deployer.path().equals(Deployer.normalized(directory));
+    }
+    return deployer.object().is("Kustomization") && !deployer.path().isEmpty()
+        ? selfAndAncestors(directory).stream().anyMatch(deployer::mayPointTo)
+        : deployer.mayPointTo(directory);
   }
 
   private static void add(
@@ -164,6 +199,7 @@ public final class SiblingBundles {
       case "PersistentVolume" -> new PersistentVolume(object)::isFor;
       case "PodDisruptionBudget" -> DisruptionBudget.of(object)::covers;
       case "Service" -> Service.of(object)::selects;
+      case "Plan" -> workload -> object.group().equals("upgrade.cattle.io");
       default -> workload -> false;
     };
     return new Part(object, isFor);

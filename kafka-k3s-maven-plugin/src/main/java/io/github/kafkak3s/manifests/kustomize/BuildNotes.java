@@ -14,7 +14,7 @@ import java.util.Set;
 final class BuildNotes {
   final Set<Kustomized.Problem> problems = new LinkedHashSet<>();
   final Set<Unresolved> unresolved = new LinkedHashSet<>();
-  final Map<Unresolved, String> external = new LinkedHashMap<>();
+  final Map<Unresolved, Kustomized.External> external = new LinkedHashMap<>();
   final List<K8sObject> unmatchedPatches = new ArrayList<>();
   private long left;
 

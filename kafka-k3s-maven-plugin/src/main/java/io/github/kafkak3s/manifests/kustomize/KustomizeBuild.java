@@ -165,13 +165,16 @@ public final class KustomizeBuild {
     K8sObject other = kustomizations.get(name);
     String lists = "the kustomization lists " + Texts.shown(path.text());
     if (KustomizeFiles.isRemote(path.text())) {
-      layer.addExternal(path, ListedFiles.remote(path), "");
+      layer.addExternal(path, ListedFiles.remote(path), new Kustomized.External(path.text(), ""));
     } else if (other == null
         && !isComponent
         && (FileNames.isManifest(name) || objects.containsKey(name))) {
       files.find(layer, directory, path, false);
       if (!objects.containsKey(name) && files.ignored().contains(name)) {
-        layer.addExternal(path, ListedFiles.remote(path), name.contains("secret") ? "Secret" : "");
+        layer.addExternal(
+            path,
+            ListedFiles.remote(path),
+            new Kustomized.External(path.text(), name.contains("secret") ? "Secret" : ""));
       }
       layer.isIncomplete |= files.documents().getOrDefault(name, List.of()).isEmpty();
       for (K8sObject object : objects.getOrDefault(name, List.of())) {
@@ -191,7 +194,7 @@ public final class KustomizeBuild {
       layer.isIncomplete = true;
     } else if (open.size() >= MAX_DEPTH || !notes.spend(COST)) {
       // Limit exponential growth: ten levels that each include the next twice yield 1,024 copies.
-      layer.addExternal(path, "so many nested kustomizations", "");
+      layer.addExternal(path, "so many nested kustomizations", new Kustomized.External("", ""));
     } else {
       if (other.is("Component") != isComponent) {
         notes.reject(
@@ -258,14 +261,18 @@ public final class KustomizeBuild {
     }
     for (YamlNode chart :
         KustomizeFiles.items(fields, "helmCharts", "helmChartInflationGenerator")) {
+      String name = chart.textAt("name") + chart.textAt("chartName");
       layer.addExternal(
-          chart, "the output of the chart " + chart.textAt("name") + chart.textAt("chartName"), "");
+          chart, "the output of the chart " + name, new Kustomized.External(name, ""));
     }
     for (YamlNode path : fields.itemsAt("generators")) {
       boolean isOfSecrets = FileNames.isManifest(path.textAt())
           && files.documents(layer, directory, path, false).stream()
               .allMatch(plugin -> plugin.textAt("kind").matches("ksops|.*Secret.*"));
-      layer.addExternal(path, "what a plugin generates", isOfSecrets ? "Secret" : "");
+      layer.addExternal(
+          path,
+          "what a plugin generates",
+          new Kustomized.External("", isOfSecrets ? "Secret" : ""));
     }
   }
 

@@ -13,8 +13,7 @@ import java.util.Set;
  * @param changed the objects that differ from their source files
  * @param unfollowed the objects with changes that could not be evaluated, each with the cause
  * @param unresolved all constructs that could not be evaluated, in kustomization order
- * @param external the unresolved constructs that add objects, each with the kind it adds, or an
- *     empty string for any kind
+ * @param external the unresolved constructs that add objects, each with its source
  * @param unknown the generated objects whose keys are unknown; they are still applied
  * @param unlisted the objects in files that no kustomization lists; they are not applied
  * @param unmatchedPatches the patches without a matching object, which may target external objects
@@ -23,7 +22,7 @@ public record Kustomized(
     Set<K8sObject> changed,
     Map<K8sObject, Unresolved> unfollowed,
     List<Unresolved> unresolved,
-    Map<Unresolved, String> external,
+    Map<Unresolved, External> external,
     List<K8sObject> unknown,
     List<K8sObject> unlisted,
     List<K8sObject> unmatchedPatches,
@@ -44,6 +43,14 @@ public record Kustomized(
     /** Kustomize ignores the entry. */
     IGNORED
   }
+
+  /**
+   * A source of objects that cannot be read.
+   *
+   * @param name the URL, path or chart name; empty if the source has no name
+   * @param kind the kind of the objects, or an empty string for any kind
+   */
+  public record External(String name, String kind) {}
 
   /** A problem in a kustomization. */
   public record Problem(Effect effect, Place place, String message, String help) {}

@@ -46,10 +46,10 @@ final class Layer {
     vars.put(entry, source);
   }
 
-  /** Records a source of objects that cannot be read. An empty {@code kind} means any kind. */
-  void addExternal(YamlNode where, String what, String kind) {
+  /** Records a source of objects that cannot be read. */
+  void addExternal(YamlNode where, String what, Kustomized.External source) {
     notes.markUnresolved(List.of(), where, what);
-    notes.external.put(new Unresolved(where.place(), what), kind);
+    notes.external.put(new Unresolved(where.place(), what), source);
     isIncomplete = true;
   }
 

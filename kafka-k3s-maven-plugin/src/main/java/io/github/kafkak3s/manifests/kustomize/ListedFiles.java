@@ -49,7 +49,9 @@ public record ListedFiles(
     Findings faults = new Findings();
     List<YamlNode> parsed = YamlReader.readAll(
         scalar.file(),
-        "\n".repeat(line - 1) + indent + text.replace("\n", "\n" + indent),
+        "\n".repeat(line - 1)
+            + indent
+            + JsonEscapes.forYaml(text, true).replace("\n", "\n" + indent),
         YamlLimits.MANIFESTS,
         faults);
     if (parsed.isEmpty()) {

@@ -118,6 +118,10 @@ final class ConfigSources {
   private void byCommand(OptionsBuilder options) {
     if (!addFile(options)) {
       options.markIncomplete();
+      node.readPath()
+          .map(path -> SampleConfig.at(path, node.container(), node.main(), catalogue))
+          .ifPresent(
+              sample -> options.addImageDefaults(sample, node.main().program().place()));
       cannotFollow(node.readPath()
           .map(path -> "the file " + path + ", which is not in the bundle")
           .orElse("the properties file that Kafka is started with"));

@@ -2,6 +2,7 @@ package io.github.kafkak3s.manifests.nodes;
 
 import io.github.kafkak3s.core.diagnostics.Place;
 import io.github.kafkak3s.manifests.objects.Container;
+import io.github.kafkak3s.manifests.shell.ShellText;
 import java.util.List;
 import java.util.Optional;
 
@@ -13,11 +14,12 @@ import java.util.Optional;
  * @param isRandom whether a new ID is generated on each start or in each pod
  * @param guard the safeguard that stops a controller from formatting an empty disk
  * @param place the location of the format step
- * @param arguments the arguments after {@code format}, if known
+ * @param words the arguments after {@code format}, if known
  * @param unwritten the file arguments that are not mounted and that the script writes only later
  * @param missing the properties file argument, if that file definitely does not exist
  * @param options the configuration that the command reads, if it differs from Kafka's own file
  * @param container the container that runs the command, if any
+ * @param target the node ID and directories that a script formats, if known
  */
 public record FormatCommand(
     By by,
@@ -26,14 +28,21 @@ public record FormatCommand(
     boolean isRandom,
     Guard guard,
     Place place,
-    List<String> arguments,
+    List<ShellText> words,
     List<String> unwritten,
     Optional<String> missing,
     Optional<Options> options,
-    Optional<Container> container) {
+    Optional<Container> container,
+    Optional<FormatTarget> target) {
+
+  /** Returns the arguments after {@code format} as they are displayed, including unknown parts. */
+  public List<String> arguments() {
+    return words.stream().map(ShellText::toString).toList();
+  }
+
   /** Returns whether the arguments may disable Eligible Leader Replicas in a new cluster. */
   public boolean mayDisableEligibleLeaders() {
-    return arguments.stream()
+    return arguments().stream()
         .anyMatch(word -> word.contains("eligible.leader.replicas.version=0")
             || word.startsWith("--release-version")
             || word.equals("-r"));

@@ -3,6 +3,7 @@ package io.github.kafkak3s.manifests.nodes;
 import io.github.kafkak3s.core.diagnostics.Place;
 import io.github.kafkak3s.core.kafka.KafkaImage;
 import io.github.kafkak3s.core.kafka.OptionCatalogue;
+import io.github.kafkak3s.manifests.files.ManifestSet;
 import io.github.kafkak3s.manifests.nodes.FormatCommand.By;
 import io.github.kafkak3s.manifests.nodes.FormatCommand.Guard;
 import io.github.kafkak3s.manifests.shell.LocatedText;
@@ -15,13 +16,13 @@ import io.github.kafkak3s.manifests.start.ProcessLaunch;
 import io.github.kafkak3s.manifests.start.ProcessLaunch.FormatCall;
 import io.github.kafkak3s.manifests.start.ResolvedPod;
 import io.github.kafkak3s.manifests.start.Variable;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.regex.Pattern;
 
 /** Finds the command or entrypoint that formats a Kafka node's disk. */
-record FormatReader(ResolvedPod node, OptionCatalogue catalogue, boolean isZooKeeper) {
+record FormatReader(
+    ResolvedPod node, ManifestSet set, OptionCatalogue catalogue, boolean isZooKeeper) {
   /** The key in the generated ConfigMap that lists which empty disks may be formatted. */
   private static final String POLICY = "format.policy";
 
@@ -92,6 +93,7 @@ record FormatReader(ResolvedPod node, OptionCatalogue catalogue, boolean isZooKe
         List.of(),
         Optional.empty(),
         Optional.empty(),
+        Optional.empty(),
         Optional.empty());
   }
 
@@ -110,10 +112,6 @@ record FormatReader(ResolvedPod node, OptionCatalogue catalogue, boolean isZooKe
         break;
       }
     }
-    List<String> arguments = new ArrayList<>();
-    for (LocatedWord argument : call.arguments()) {
-      arguments.add(argument.text().toString());
-    }
     return new FormatCommand(
         By.SCRIPT,
         known,
@@ -121,11 +119,47 @@ record FormatReader(ResolvedPod node, OptionCatalogue catalogue, boolean isZooKe
         known.isEmpty() && launch.makesIds(),
         guard(launch),
         call.program().place(),
-        List.copyOf(arguments),
+        call.arguments().stream().map(LocatedWord::text).toList(),
         call.unwritten(),
         call.missing(),
         options(launch, call),
-        Optional.of(call.container()));
+        Optional.of(call.container()),
+        target(launch, call));
+  }
+
+  /**
+   * Returns what a format command stores. Returns empty if the pod has several such commands, or
+   * edits {@code meta.properties} itself.
+   */
+  private Optional<FormatTarget> target(ProcessLaunch launch, FormatCall call) {
+    long calls =
+        node.launches().stream().mapToLong(each -> each.formats().size()).sum();
+    boolean isEdited = node.launches().stream()
+        .flatMap(each -> each.written().keySet().stream())
+        .anyMatch(path -> path.endsWith("/meta.properties"));
+    if (calls > 1 || isEdited || call.config().isEmpty() || call.missing().isPresent()) {
+      return Optional.empty();
+    }
+    String path = call.config().get();
+    LocatedText text = launch.files().get(path);
+    OptionsBuilder builder = new OptionsBuilder(launch.environment(), false, Optional.empty());
+    if (text == null) {
+      builder.markIncomplete();
+      builder.addImageDefaults(
+          SampleConfig.at(path, call.container(), launch, catalogue),
+          call.program().place());
+    } else if (Properties.of(text).isPartial()) {
+      return Optional.empty();
+    } else {
+      builder.file(Properties.of(text), OptionOrigin.FILE);
+    }
+    Options options = builder.build(catalogue, call.program().place());
+    return Optional.of(new FormatTarget(
+        path,
+        call.container(),
+        KafkaNode.idOption(options).flatMap(NodeOption::value).flatMap(Options::parseLong),
+        new LogDirectoryReader(node.pod().workload(), call.container(), set, node.runs())
+            .read(options, false)));
   }
 
   private static Guard guard(ProcessLaunch launch) {

@@ -16,8 +16,12 @@ import java.util.Set;
 public final class ListenerReader {
   private ListenerReader() {}
 
-  /** Returns the listeners, or an empty list if they are unknown or malformed. */
-  static List<NodeListener> read(Options options) {
+  /**
+   * Returns the listeners, or an empty list if they are unknown or malformed.
+   *
+   * @param byPodIp the names of the listeners that are advertised by the IP address of the pod
+   */
+  static List<NodeListener> read(Options options, Set<String> byPodIp) {
     List<ListenerAddress> bound = addresses(options, "listeners");
     Map<String, ListenerAddress> advertised = new LinkedHashMap<>();
     for (ListenerAddress address : addresses(options, "advertised.listeners")) {
@@ -40,6 +44,7 @@ public final class ListenerReader {
           address.name(),
           address,
           Optional.ofNullable(advertised.get(address.name())),
+          byPodIp.contains(address.name()),
           isController,
           protocol,
           ClientCertificate.of(options, address.name(), protocol)));

@@ -11,6 +11,7 @@ import java.util.Optional;
  *
  * @param name the listener name in upper case
  * @param advertised the advertised address, if any
+ * @param isAdvertisedByPodIp whether the advertised host is the IP address of the pod
  * @param isController whether the listener is in {@code controller.listener.names}
  * @param protocol the security protocol, or empty if the protocol map has no entry
  * @param clientCertificate whether the listener requests a client certificate
@@ -19,6 +20,7 @@ public record NodeListener(
     String name,
     ListenerAddress bind,
     Optional<ListenerAddress> advertised,
+    boolean isAdvertisedByPodIp,
     boolean isController,
     Optional<SecurityProtocol> protocol,
     ClientCertificate clientCertificate) {

@@ -3,6 +3,7 @@ package io.github.kafkak3s.manifests.nodes;
 import io.github.kafkak3s.core.diagnostics.Place;
 import io.github.kafkak3s.core.kafka.KafkaOption;
 import io.github.kafkak3s.core.kafka.KafkaRelease;
+import io.github.kafkak3s.core.kafka.ListenerAddress;
 import io.github.kafkak3s.core.kafka.OptionCatalogue;
 import io.github.kafkak3s.core.kafka.OptionCatalogues;
 import io.github.kafkak3s.core.kafka.Role;
@@ -29,15 +30,22 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.stream.Collectors;
 
 /** Reads the pods of workloads as Kafka nodes. Not thread-safe. */
 public final class NodeReader {
   private static final Set<String> BATCH = Set.of("Job", "CronJob");
 
+  private static final String ADVERTISED = "advertised.listeners";
+
+  /** An address that is reserved for documentation (RFC 5737). */
+  private static final String SAMPLE_POD_IP = "192.0.2.213";
+
   private final ManifestSet set;
   private final Optional<KafkaRelease> declaredRelease;
   private final OptionCatalogues catalogues;
   private final StartReader starts;
+  private final StartReader startsWithPodIp;
   private final UnsetNamespace namespace;
   private final Set<Unresolved> unknowns = new LinkedHashSet<>();
   private int pods;
@@ -51,7 +59,9 @@ public final class NodeReader {
     this.set = set;
     this.declaredRelease = declared;
     this.catalogues = catalogues;
-    this.starts = new StartReader(new ConfigObjects(set));
+    ConfigObjects objects = new ConfigObjects(set);
+    this.starts = new StartReader(objects);
+    this.startsWithPodIp = new StartReader(objects, Optional.of(SAMPLE_POD_IP));
     this.namespace = new UnsetNamespace(set.texts().values());
   }
 
@@ -174,7 +184,8 @@ public final class NodeReader {
     Optional<Integer> nodeId = idFact.isPresent() && idFact.get().value().isPresent()
         ? id(idFact.get().value().get())
         : Optional.empty();
-    List<NodeListener> listeners = ListenerReader.read(declared);
+    List<NodeListener> listeners =
+        ListenerReader.read(declared, advertisedByPodIp(started, declared, unreadFile));
     Set<Role> roles = started.image().isKnown() || declared.complete()
         ? RoleReader.read(declared, nodeId, started.podName(), listeners)
         : RoleReader.readCustomImage(declared, started);
@@ -182,7 +193,7 @@ public final class NodeReader {
         started,
         release.release(),
         release.isKnown(),
-        new FormatReader(started, catalogue, KafkaNode.isZooKeeper(declared)).read(),
+        new FormatReader(started, set, catalogue, KafkaNode.isZooKeeper(declared)).read(),
         unread,
         declared,
         effective,
@@ -211,6 +222,30 @@ public final class NodeReader {
           .forEach(options::put);
     }
     return options;
+  }
+
+  /**
+   * Returns the names of the listeners that are advertised by the IP address of the pod. Traces the
+   * startup again with a sample address, because it may pass through variables, scripts and files.
+   */
+  private Set<String> advertisedByPodIp(
+      ResolvedPod started, Options declared, Optional<ConfigFile> unreadFile) {
+    boolean readsPodIp = started.pod().workload().allContainers().stream()
+        .flatMap(container -> container.env().stream())
+        .anyMatch(entry ->
+            entry.node().textAt("valueFrom", "fieldRef", "fieldPath").startsWith("status.podIP"));
+    if (!readsPodIp || declared.value(ADVERTISED).isPresent()) {
+      return Set.of();
+    }
+    return startsWithPodIp.read(started.pod()).stream()
+        .filter(sample -> sample.container().equals(started.container()))
+        .map(sample ->
+            new ConfigSources(sample, declared.catalogue(), namespace).declared(unreadFile))
+        .flatMap(options -> options.get(ADVERTISED).stream())
+        .flatMap(option -> option.addresses().stream())
+        .filter(address -> address.host().equals(SAMPLE_POD_IP))
+        .map(ListenerAddress::name)
+        .collect(Collectors.toSet());
   }
 
   private static Place placeOfAbsent(ResolvedPod started, Optional<ConfigFile> file) {

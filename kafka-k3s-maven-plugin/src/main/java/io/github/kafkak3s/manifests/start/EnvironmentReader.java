@@ -24,20 +24,27 @@ import java.util.Set;
  */
 final class EnvironmentReader {
   private final PodIdentity pod;
+  private final Optional<String> podIp;
   private final ConfigObjects configs;
   private final List<Unresolved> unknowns;
   private final Map<String, Variable> variables = new LinkedHashMap<>();
   private boolean complete = true;
 
-  private EnvironmentReader(PodIdentity pod, ConfigObjects configs, List<Unresolved> unknowns) {
+  private EnvironmentReader(
+      PodIdentity pod, Optional<String> podIp, ConfigObjects configs, List<Unresolved> unknowns) {
     this.pod = pod;
+    this.podIp = podIp;
     this.configs = configs;
     this.unknowns = unknowns;
   }
 
   static Environment read(
-      PodIdentity pod, Container container, ConfigObjects configs, List<Unresolved> unknowns) {
-    return new EnvironmentReader(pod, configs, unknowns).read(container);
+      PodIdentity pod,
+      Optional<String> podIp,
+      Container container,
+      ConfigObjects configs,
+      List<Unresolved> unknowns) {
+    return new EnvironmentReader(pod, podIp, configs, unknowns).read(container);
   }
 
   private Environment read(Container container) {
@@ -102,7 +109,9 @@ final class EnvironmentReader {
       return;
     }
     if (from.at("fieldRef") instanceof YamlMap field) {
-      put(variable(entry, pod.field(field.textAt("fieldPath")), from.place(), Source.FIELD));
+      String path = field.textAt("fieldPath");
+      Optional<String> value = path.startsWith("status.podIP") ? podIp : pod.field(path);
+      put(variable(entry, value, from.place(), Source.FIELD));
     } else if (from.at("configMapKeyRef") instanceof YamlMap reference) {
       key(entry, "ConfigMap", reference);
     } else if (from.at("secretKeyRef") instanceof YamlMap reference) {

@@ -37,10 +37,17 @@ public final class StartReader {
       "KAFKA_CFG_CONTROLLER_QUORUM_VOTERS");
 
   private final ConfigObjects objects;
+  private final Optional<String> podIp;
   private final Shell shell = new Shell();
 
   public StartReader(ConfigObjects objects) {
+    this(objects, Optional.empty());
+  }
+
+  /** Creates a reader that assumes a value for {@code status.podIP}, to trace where it is used. */
+  public StartReader(ConfigObjects objects, Optional<String> podIp) {
     this.objects = objects;
+    this.podIp = podIp;
   }
 
   /**
@@ -135,7 +142,7 @@ public final class StartReader {
 
   private Launched launch(
       PodIdentity pod, Container container, Volumes volumes, List<Unresolved> unresolved) {
-    Environment environment = EnvironmentReader.read(pod, container, objects, unresolved);
+    Environment environment = EnvironmentReader.read(pod, podIp, container, objects, unresolved);
     ContainerFiles files = ContainerFiles.of(pod, container, environment, objects, volumes);
     ProcessLaunch launch = LaunchReader.read(shell, pod, container, files, environment);
     volumes.add(container, launch);

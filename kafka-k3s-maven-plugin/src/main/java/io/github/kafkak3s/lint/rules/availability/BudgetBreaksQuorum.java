@@ -5,6 +5,9 @@ import io.github.kafkak3s.lint.Reporter;
 import io.github.kafkak3s.manifests.ManifestModel;
 import io.github.kafkak3s.manifests.nodes.KafkaCluster;
 import io.github.kafkak3s.manifests.nodes.KafkaNode;
+import io.github.kafkak3s.manifests.nodes.Options;
+import io.github.kafkak3s.manifests.objects.K8sObject;
+import io.github.kafkak3s.manifests.objects.Workload;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.IdentityHashMap;
@@ -14,9 +17,12 @@ import java.util.Set;
 
 /**
  * KK7012: reports a PodDisruptionBudget that allows more evictions than the quorum or the topics
- * tolerate.
+ * tolerate, and node upgrades that bypass the budget.
  */
 public final class BudgetBreaksQuorum implements LintRule {
+  private static final String NOT_IN_SYNC =
+      "the next Kafka pod can stop before the previous pod is in sync: the quorum is lost, or acks=all fails";
+
   @Override
   public void check(ManifestModel bundle, Reporter reporter) {
     List<AllowedDisruptions> disruptions = AllowedDisruptions.all(bundle);
@@ -27,6 +33,47 @@ public final class BudgetBreaksQuorum implements LintRule {
         check(tolerance, disruptions, reported, reporter);
       }
     }
+    if (bundle.clusters().stream()
+        .anyMatch(cluster -> !FaultTolerance.of(cluster).isEmpty())) {
+      bundle.set().ofKind("Plan").forEach(plan -> checkUpgradePlan(plan, reporter));
+      bundle.workloads().forEach(workload -> checkKured(workload, reporter));
+    }
+  }
+
+  /** Reports a Plan of system-upgrade-controller that deletes pods instead of evicting them. */
+  private static void checkUpgradePlan(K8sObject plan, Reporter reporter) {
+    if (plan.group().equals("upgrade.cattle.io")
+        && plan.node().textAt("spec", "drain", "disableEviction").equals("true")) {
+      long concurrency =
+          Options.parseLong(plan.node().textAt("spec", "concurrency")).orElse(1L);
+      reporter
+          .at(
+              plan.keyPlaceOf("spec", "drain", "disableEviction"),
+              "%s bypasses the PodDisruptionBudget of Kafka: with disableEviction, its drains delete pods%s"
+                  .formatted(
+                      plan.displayName(),
+                      concurrency > 1 ? ", on %s nodes at once".formatted(concurrency) : ""))
+          .consequence(
+              concurrency > 1
+                  ? "each upgrade can stop several Kafka pods at once: the quorum is lost, or acks=all fails"
+                  : NOT_IN_SYNC)
+          .help("remove disableEviction" + (concurrency > 1 ? ", and set concurrency: 1" : ""));
+    }
+  }
+
+  /** Reports a kured that reboots a node although the budget has blocked its drain. */
+  private static void checkKured(Workload workload, Reporter reporter) {
+    workload.containers().stream()
+        .filter(container -> container.image().repository().endsWith("/kured"))
+        .flatMap(container -> container.commandLine().stream())
+        .filter(word -> word.text().matches("--force-reboot(=true)?"))
+        .forEach(word -> reporter
+            .at(
+                word.place(),
+                "kured bypasses the PodDisruptionBudget of Kafka: with --force-reboot, it reboots a node whose drain has failed")
+            .consequence(NOT_IN_SYNC)
+            .affectsKafka()
+            .help("remove --force-reboot"));
   }
 
   /**

@@ -128,7 +128,7 @@ public final class DefaultHeap implements TemplateRule {
     if (advised.isKilledAtStart(limit)) {
       report.severity(Severity.ERROR).consequence("the kernel kills Kafka at startup (OOMKilled)");
     } else {
-      report.latent().impact(Impact.CANNOT_SERVE).consequence(KILLED);
+      report.latent().impact(Impact.DEGRADED).consequence(KILLED);
     }
   }
 

@@ -28,7 +28,10 @@ public final class CrdAssumed implements LintRule {
           || ApiGroups.isInstalledByK3s(group)
           || group.equals("argoproj.io")
           || group.endsWith(".toolkit.fluxcd.io");
-      if (!isServed && !object.hasSyncOption(SKIP) && known.add(group)) {
+      if (!isServed
+          && !bundle.set().isShared(object)
+          && !object.hasSyncOption(SKIP)
+          && known.add(group)) {
         reporter
             .at(
                 object.place(),

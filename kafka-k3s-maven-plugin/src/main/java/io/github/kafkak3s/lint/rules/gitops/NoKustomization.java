@@ -71,7 +71,7 @@ public final class NoKustomization implements LintRule {
       default ->
         finding
             .severity(Severity.ERROR)
-            .impact(Impact.REJECTED)
+            .impact(Impact.NOT_APPLIED)
             .consequence("kubectl, Argo CD and Flux reject the whole kustomization");
     }
   }

@@ -1,46 +1,135 @@
 package io.github.kafkak3s.lint.rules.gitops;
 
+import io.github.kafkak3s.core.diagnostics.Impact;
 import io.github.kafkak3s.core.diagnostics.Place;
+import io.github.kafkak3s.core.kafka.ListenerAddress;
+import io.github.kafkak3s.core.kafka.Voter;
 import io.github.kafkak3s.core.yaml.YamlMap;
 import io.github.kafkak3s.core.yaml.YamlNode;
 import io.github.kafkak3s.lint.LintRule;
 import io.github.kafkak3s.lint.Reporter;
 import io.github.kafkak3s.manifests.ManifestModel;
+import io.github.kafkak3s.manifests.nodes.KafkaNode;
+import io.github.kafkak3s.manifests.objects.Deployer;
 import io.github.kafkak3s.manifests.objects.K8sObject;
+import io.github.kafkak3s.manifests.objects.Reference;
+import io.github.kafkak3s.manifests.start.Placeholders;
+import java.util.Optional;
 import java.util.Set;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
 
 /**
- * KK9015: reports a kustomization that modifies a generated bundle. Kustomize renames objects but
- * does not update the advertised listeners, voters and node ids inside them.
+ * KK9015: reports a kustomization, Flux Kustomization or Argo CD Application that relocates a
+ * bundle. Kustomize renames objects but does not update the advertised listeners, voters and node
+ * ids inside them.
  */
 public final class UnrelocatableOverlay implements LintRule {
   private static final Set<String> CHANGING =
       Set.of("namespace", "namePrefix", "nameSuffix", "replicas", "commonLabels", "images");
+  private static final Set<String> BREAKING = Set.of("namePrefix", "nameSuffix");
   private static final String MARK = "kafka-k3s/cluster";
+
+  /** Matches a cluster DNS name. Group 1 is its namespace. */
+  private static final Pattern NAMESPACE = Pattern.compile("\\.([a-z0-9-]{1,63})\\.svc\\b");
 
   @Override
   public void check(ManifestModel bundle, Reporter reporter) {
-    if (bundle.set().objects().stream().noneMatch(object -> object.labels().containsKey(MARK))) {
-      return;
+    boolean isGenerated =
+        bundle.set().objects().stream().anyMatch(object -> object.labels().containsKey(MARK));
+    for (Deployer deployer : bundle.set().deployers()) {
+      checkNamespace(deployer, isGenerated, reporter);
+      for (YamlMap.Entry entry : deployer.overrides().values()) {
+        if (isGenerated && CHANGING.contains(entry.name()) && !entry.name().equals("namespace")) {
+          report(entry.keyPlace(), deployer.object().displayName(), entry.name(), reporter)
+              .impact(BREAKING.contains(entry.name()) ? Impact.CANNOT_RUN : Impact.OTHER);
+        }
+      }
     }
+    if (isGenerated) {
+      checkKustomizations(bundle, reporter);
+    }
+  }
+
+  /** Reports a deployer that moves Kafka out of the namespace that its host names contain. */
+  private static void checkNamespace(Deployer deployer, boolean isGenerated, Reporter reporter) {
+    for (KafkaNode node : reporter.bundle().firstNodes()) {
+      // Argo CD's destination applies only to objects without a namespace.
+      YamlNode target = deployer
+          .namespace()
+          .map(YamlMap.Entry::value)
+          .orElse(
+              node.namespace().isEmpty()
+                  ? deployer.object().node().at("spec", "destination", "namespace")
+                  : null);
+      Optional<String> written = namespaceInHosts(reporter.bundle(), node);
+      if (target != null
+          && Placeholders.in(target.textAt()).isEmpty()
+          && written.filter(name -> !name.equals(target.textAt())).isPresent()) {
+        reporter
+            .at(
+                target.place(),
+                "%s moves Kafka to the namespace %s, but its host names end in .%s.svc"
+                    .formatted(deployer.object().displayName(), target.textAt(), written.get()))
+            .impact(node.voterList().size() > 1 ? Impact.CANNOT_RUN : Impact.CANNOT_SERVE)
+            .consequence("advertised listeners and voters keep the old namespace: the Kafka nodes"
+                + " cannot connect to each other, or connect to another cluster")
+            .help(
+                isGenerated
+                    ? "remove it, set metadata.namespace in kafka.yaml instead, and run generate"
+                    : "set it to %s, or change the namespace in the host names"
+                        .formatted(written.get()));
+        return;
+      }
+    }
+  }
+
+  /**
+   * Returns the namespace that is written literally in a voter or advertised host of the bundle's
+   * own pods and Services. A namespace from the downward API moves with the pod.
+   */
+  private static Optional<String> namespaceInHosts(ManifestModel bundle, KafkaNode node) {
+    return Stream.concat(
+            node.voterList().stream().map(Voter::host),
+            node.listeners().stream()
+                .flatMap(each -> each.advertised().stream())
+                .map(ListenerAddress::host))
+        .filter(host -> bundle.dns().resolve(host, node.workload()).refersToBundle())
+        .flatMap(host -> NAMESPACE.matcher(host).results())
+        .filter(name -> isWritten(bundle, node, name.group()))
+        .map(name -> name.group(1))
+        .findFirst();
+  }
+
+  /** Returns whether a text appears in a node's workload or in a ConfigMap that it uses. */
+  private static boolean isWritten(ManifestModel bundle, KafkaNode node, String text) {
+    Stream<K8sObject> configMaps = Reference.of(node.workload()).stream()
+        .flatMap(each -> bundle.set().find("ConfigMap", node.namespace(), each.name()).stream());
+    return Stream.concat(Stream.of(node.workload().object()), configMaps)
+        .flatMap(object -> object.node().scalarsAt().stream())
+        .anyMatch(scalar -> scalar.text().contains(text));
+  }
+
+  private static void checkKustomizations(ManifestModel bundle, Reporter reporter) {
     for (K8sObject kustomization : bundle.set().kustomizations()) {
       for (YamlMap.Entry entry : kustomization.node().entries()) {
         if (CHANGING.contains(entry.name())) {
-          report(entry.keyPlace(), entry.name(), reporter);
+          report(entry.keyPlace(), "the kustomization", entry.name(), reporter);
         }
       }
       for (YamlNode labels : kustomization.node().itemsAt("labels")) {
         if (labels.textAt("includeSelectors").equals("true")
             || labels.textAt("includeTemplates").equals("true")) {
-          report(labels.place(), "labels in selectors or templates", reporter);
+          report(labels.place(), "the kustomization", "labels in selectors or templates", reporter);
         }
       }
     }
   }
 
-  private static void report(Place place, String what, Reporter reporter) {
-    reporter
-        .at(place, "the kustomization changes %s of a generated bundle".formatted(what))
+  private static Reporter.FindingBuilder report(
+      Place place, String who, String what, Reporter reporter) {
+    return reporter
+        .at(place, "%s changes %s of a generated bundle".formatted(who, what))
         .consequence("Kustomize does not change advertised listeners, voters, node ids and the"
             + " configuration checksum: the brokers cannot connect to each other, or connect"
             + " to another cluster")

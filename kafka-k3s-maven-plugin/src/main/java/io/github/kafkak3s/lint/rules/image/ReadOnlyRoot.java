@@ -1,20 +1,28 @@
 package io.github.kafkak3s.lint.rules.image;
 
+import io.github.kafkak3s.core.diagnostics.Impact;
+import io.github.kafkak3s.core.diagnostics.Severity;
 import io.github.kafkak3s.core.kafka.KafkaImage;
 import io.github.kafkak3s.lint.Reporter;
 import io.github.kafkak3s.lint.TemplateRule;
 import io.github.kafkak3s.manifests.nodes.KafkaNode;
 import io.github.kafkak3s.manifests.objects.Container.Mount;
+import io.github.kafkak3s.manifests.shell.ShellText;
 import io.github.kafkak3s.manifests.start.KafkaStart;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.regex.Pattern;
 
 /**
  * KK4012: reports a read-only root filesystem without volumes for the paths that Kafka writes to.
  */
 public final class ReadOnlyRoot implements TemplateRule {
   private static final String FIELD = "readOnlyRootFilesystem";
+
+  /** Matches the JVM options that move the directory into which the libraries are unpacked. */
+  private static final Pattern TEMP_DIRECTORY = Pattern.compile(
+      "-D(?:java\\.io\\.tmpdir|org\\.xerial\\.snappy\\.tempdir|ZstdTempFolder)=([^\\s\"']+)");
 
   @Override
   public void check(KafkaNode node, Reporter reporter) {
@@ -33,6 +41,38 @@ public final class ReadOnlyRoot implements TemplateRule {
               + (node.start().by() == KafkaStart.By.COMMAND
                   ? ", or set LOG_DIR to a writable volume"
                   : ""));
+    }
+    if (isReadOnly
+        && !node.isOnlyController()
+        && node.container().image().kafka().hasJava()) {
+      checkTempDirectory(node, reporter);
+    }
+  }
+
+  /** Kafka unpacks the native libraries for snappy and zstd when it first needs them. */
+  private static void checkTempDirectory(KafkaNode node, Reporter reporter) {
+    if (node.start().by() == KafkaStart.By.UNKNOWN) {
+      return;
+    }
+    String path = node.environment().all().stream()
+        .flatMap(variable -> TEMP_DIRECTORY.matcher(variable.text().raw()).results())
+        .map(option -> option.group(1))
+        .findFirst()
+        .orElse("/tmp");
+    if (path.startsWith("/")
+        && ShellText.ofRaw(path).isKnown()
+        && !isOnWritableVolume(node, path)) {
+      boolean isRecompressed =
+          node.declared().value("compression.type").orElse("").trim().matches("snappy|zstd");
+      reporter
+          .at(
+              node.container().node().keyPlaceOf("securityContext", FIELD),
+              "the root filesystem of %s is read-only, and %s is not on a writable volume: Kafka cannot unpack its compression libraries"
+                  .formatted(node.container().name(), path))
+          .severity(isRecompressed ? Severity.ERROR : Severity.WARNING)
+          .impact(Impact.CANNOT_SERVE)
+          .consequence("the pod is ready, but rejects every batch with snappy or zstd compression")
+          .help("mount an emptyDir at " + path);
     }
   }
 

@@ -336,14 +336,7 @@ public final class ExternalAccessMismatch implements LintRule {
   }
 
   private static boolean isPodIp(KafkaNode node, NodeListener listener) {
-    String variable =
-        node.advertisedAsWritten(listener).replaceFirst("^\\$[({]?(?:env:)?(\\w+)[)}]?$", "$1");
-    return !node.workload().isOnHostNetwork()
-        && listener.advertised().filter(address -> address.host().isEmpty()).isPresent()
-        && node.container().env().stream()
-            .filter(entry -> entry.name().equals(variable))
-            .map(entry -> entry.node().textAt("valueFrom", "fieldRef", "fieldPath"))
-            .anyMatch("status.podIP"::equals);
+    return listener.isAdvertisedByPodIp() && !node.workload().isOnHostNetwork();
   }
 
   /**

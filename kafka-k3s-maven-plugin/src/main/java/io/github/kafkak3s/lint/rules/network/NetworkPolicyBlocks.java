@@ -184,7 +184,7 @@ public final class NetworkPolicyBlocks implements LintRule {
                           : "followers cannot fetch: the ISR shrinks to the leader, and acks=all "
                               + "fails")
                   .impact(listener.isController() ? Impact.CANNOT_RUN : Impact.CANNOT_REPLICATE);
-              return;
+              break;
             }
           }
         }

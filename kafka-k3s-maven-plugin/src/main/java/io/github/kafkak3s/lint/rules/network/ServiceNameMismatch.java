@@ -83,6 +83,7 @@ public final class ServiceNameMismatch implements LintRule {
                     : "serviceName of " + shown + " is " + name)
                 + fault)
         .impact(impact(bundle, workload))
+        .host(host.host())
         .consequence(
             resolves
                 ? "Kubernetes creates pod DNS names only below headless Services; the CoreDNS of"

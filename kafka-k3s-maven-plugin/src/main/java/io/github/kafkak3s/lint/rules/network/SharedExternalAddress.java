@@ -1,5 +1,6 @@
 package io.github.kafkak3s.lint.rules.network;
 
+import io.github.kafkak3s.core.diagnostics.Impact;
 import io.github.kafkak3s.core.kafka.ListenerAddress;
 import io.github.kafkak3s.lint.ClusterRule;
 import io.github.kafkak3s.lint.Reporter;
@@ -41,11 +42,18 @@ public final class SharedExternalAddress implements ClusterRule {
             place,
             "%s and %s both advertise %s for the listener %s"
                 .formatted(one.podName(), other.podName(), address, listener.name()))
+        .host(listener.advertised().orElseThrow().host())
         .consequence(
             "a connection reaches either broker: requests fail with NOT_LEADER_OR_FOLLOWER if it "
                 + "is the wrong one")
         .help("advertise a different address for each broker: the pod's full DNS name inside the "
             + "cluster, its own port or host name outside");
+    if (other.isBetweenBrokers(listener)) {
+      report
+          .impact(Impact.CANNOT_REPLICATE)
+          .consequence("followers and clients reach the wrong broker: replicas fall out of sync,"
+              + " and requests fail with NOT_LEADER_OR_FOLLOWER");
+    }
     var first = one.advertisedPlace();
     if (!first.equals(place)) {
       report.related(first, "the first broker");

@@ -4,6 +4,7 @@ import static io.github.kafkak3s.core.diagnostics.Severity.ERROR;
 import static io.github.kafkak3s.core.diagnostics.Severity.WARNING;
 
 import io.github.kafkak3s.core.diagnostics.Impact;
+import io.github.kafkak3s.core.diagnostics.Severity;
 import io.github.kafkak3s.core.kafka.ListenerAddress;
 import io.github.kafkak3s.core.yaml.YamlMap;
 import io.github.kafkak3s.core.yaml.YamlNode;
@@ -31,20 +32,25 @@ public final class UnresolvableAdvertisedHost implements LintRule {
       "Kafka exits: advertised.listeners cannot use the nonroutable meta-address " + ANY;
 
   /**
-   * Message fragment for a Service in another namespace. This case is only a warning, because an
-   * object outside the bundle may provide the name.
-   */
-  private static final String ELSEWHERE = " is only in namespace ";
-
-  /**
    * Matches a placeholder host in brackets (which Kafka strips) or in capitals, such as
    * {@code [node-ip]} or {@code NODE-IP}.
    */
   private static final String PLACEHOLDER_HOST = "\\[[A-Za-z-]+]|[A-Z-]+-(?:IP|ADDRESS|HOSTNAME)";
 
-  private static final String IN_POD = "to which only clients in the pod can connect";
-  private static final String PORT_FORWARD =
-      "to which only clients behind kubectl port-forward can connect";
+  /**
+   * A problem with an advertised host.
+   *
+   * @param text the clause that follows the host in the message
+   */
+  private record Problem(Severity severity, String text) {
+    static Optional<Problem> error(String text) {
+      return Optional.of(new Problem(ERROR, text));
+    }
+
+    static Optional<Problem> warning(String text) {
+      return Optional.of(new Problem(WARNING, text));
+    }
+  }
 
   @Override
   public void check(ManifestModel bundle, Reporter reporter) {
@@ -73,18 +79,17 @@ public final class UnresolvableAdvertisedHost implements LintRule {
         bind(bundle, node, listener, reporter);
         checkImplicitAdvertisedHost(bundle, node, listener, reporter);
         String host = advertisedHost(node, listener);
-        String fault = describeProblem(bundle, node, listener, host);
-        if (!fault.isEmpty()) {
+        Optional<Problem> problem = problem(bundle, node, listener, host);
+        if (problem.isPresent()) {
           reporter
               .at(
                   node.advertisedPlace(),
                   "listener %s of %s is advertised as \"%s\", %s"
-                      .formatted(listener.name(), node.podName(), host, fault))
+                      .formatted(
+                          listener.name(), node.podName(), host, problem.get().text()))
+              .host(host)
               .impact(host.equals(ANY) ? Impact.CANNOT_RUN : impact(bundle, node, listener))
-              .severity(
-                  fault.equals(PORT_FORWARD) || fault.equals(IN_POD) || fault.contains(ELSEWHERE)
-                      ? WARNING
-                      : ERROR)
+              .severity(problem.get().severity())
               .consequence(
                   host.equals(ANY)
                       ? EXITS
@@ -272,48 +277,57 @@ public final class UnresolvableAdvertisedHost implements LintRule {
     return isAsked || host.equals(ANY) ? host : "";
   }
 
-  private static String describeProblem(
+  private static Optional<Problem> problem(
       ManifestModel bundle, KafkaNode node, NodeListener listener, String host) {
     if (host.isEmpty()) {
-      return "";
+      return Optional.empty();
     }
     ResolvedHost target = bundle.dns().resolve(host, node.namespace());
     if (isPlaceholder(host)
         || target.kind() == ResolvedHost.Kind.UNKNOWN_LABEL
             && node.advertisedAsWritten(listener).matches(PLACEHOLDER_HOST)) {
-      return "which is a placeholder, not a host name";
+      return Problem.error("which is a placeholder, not a host name");
     }
     int port = listener.advertised().orElseThrow().port();
     boolean isOwn = target.pod().filter(node.pod()::equals).isPresent();
     return switch (target.kind()) {
-      case WILDCARD -> "which is not an address that clients can connect to";
+      case WILDCARD -> Problem.error("which is not an address that clients can connect to");
       case LOOPBACK -> loopback(bundle, node, listener);
       case POD ->
         isOwn && isClosed(node, listener) && !isExposed(bundle, node, listener)
-            ? "but listens on port %s and not on %s".formatted(listener.bind().port(), port)
-            : "";
-      case BARE_POD -> "which resolves only inside that pod";
+            ? Problem.error(
+                "but listens on port %s and not on %s".formatted(listener.bind().port(), port))
+            : Optional.empty();
+      case BARE_POD -> Problem.error("which resolves only inside that pod");
       case BELOW_OTHER_SERVICE, NO_SERVICE ->
         target.pod().isEmpty()
-            ? "but there is no Service " + host.split("\\.")[0]
+            ? Problem.error("but there is no Service " + host.split("\\.")[0])
             : !isOwn || node.workload().subdomain().isEmpty()
-                ? ""
-                : "which does not resolve: serviceName is " + node.workload().subdomain();
-      case NO_SUCH_POD -> "but %s has no such pod".formatted(node.workload().displayName());
+                ? Optional.empty()
+                : Problem.error(
+                    "which does not resolve: serviceName is " + node.workload().subdomain());
+      case NO_SUCH_POD ->
+        Problem.error("but %s has no such pod".formatted(node.workload().displayName()));
       case SERVICE ->
         target.isServed(port) || isExposed(bundle, node, listener)
-            ? ""
-            : "but the Service %s does not serve port %s"
-                .formatted(target.service().get().name(), port);
-      case OTHER_NAMESPACE ->
-        target.pod().isPresent()
-            ? "but the pod is in namespace " + target.pod().get().namespace()
-            : target.refersTo(node.workload())
-                ? "but the Service " + target.service().get().name() + ELSEWHERE + node.namespace()
-                : "";
-      case UNKNOWN_LABEL, OUTSIDE -> describeUnknownHost(bundle, node, listener, host);
-      default -> "";
+            ? Optional.empty()
+            : Problem.error("but the Service %s does not serve port %s"
+                .formatted(target.service().get().name(), port));
+      case OTHER_NAMESPACE -> otherNamespace(node, target);
+      case UNKNOWN_LABEL, OUTSIDE -> unknownHost(bundle, node, listener, host);
+      default -> Optional.empty();
     };
+  }
+
+  private static Optional<Problem> otherNamespace(KafkaNode node, ResolvedHost target) {
+    if (target.pod().isPresent()) {
+      return Problem.error("but the pod is in namespace " + target.pod().get().namespace());
+    }
+    // A Service outside the bundle may provide the name.
+    return target.refersTo(node.workload())
+        ? Problem.warning("but the Service %s is only in namespace %s"
+            .formatted(target.service().get().name(), node.namespace()))
+        : Optional.empty();
   }
 
   /**
@@ -324,7 +338,8 @@ public final class UnresolvableAdvertisedHost implements LintRule {
     return host.indexOf('_') >= 0 || Placeholder.is(host.replace('.', '-'));
   }
 
-  private static String loopback(ManifestModel bundle, KafkaNode node, NodeListener listener) {
+  private static Optional<Problem> loopback(
+      ManifestModel bundle, KafkaNode node, NodeListener listener) {
     boolean isServed = serviceAddress(bundle, node, listener).isPresent();
     // A listener that other brokers do not use may have a separate forwarded localhost port for
     // each pod.
@@ -335,42 +350,48 @@ public final class UnresolvableAdvertisedHost implements LintRule {
             .flatMap(other -> other.listeners().stream())
             .anyMatch(other -> other.advertised().equals(listener.advertised()));
     if (hasPeers(bundle, node) && node.mayBeBetweenNodes(listener) || isShared && isServed) {
-      return "which each client resolves to itself";
+      return Problem.error("which each client resolves to itself");
     }
-    return client(bundle, node, listener)
-        .map(client -> "which %s resolves to itself".formatted(client.object().displayName()))
-        .orElse(
-            isShared ? IN_POD : isServed && !isExposed(bundle, node, listener) ? PORT_FORWARD : "");
+    Optional<Workload> client = client(bundle, node, listener);
+    if (client.isPresent()) {
+      return Problem.error("which %s resolves to itself".formatted(client.get().displayName()));
+    }
+    if (isShared) {
+      return Problem.warning("to which only clients in the pod can connect");
+    }
+    return isServed && !isExposed(bundle, node, listener)
+        ? Problem.warning("to which only clients behind kubectl port-forward can connect")
+        : Optional.empty();
   }
 
   /**
-   * Describes the problem with a host name that the bundle does not define, or returns an empty
-   * string. If the listener has no external access, the name cannot be a host on the local network;
-   * it is often a leftover Docker container name.
+   * Returns the problem with a host name that the bundle does not define, if any. If the listener
+   * has no external access, the name cannot be a host on the local network; it is often a leftover
+   * Docker container name.
    */
-  private static String describeUnknownHost(
+  private static Optional<Problem> unknownHost(
       ManifestModel bundle, KafkaNode node, NodeListener listener, String host) {
     String service = node.workload().subdomain();
     if (!bundle.set().hasAll("Service") || hasExternalAccess(bundle, node, listener)) {
-      return "";
+      return Optional.empty();
     }
     if (host.indexOf('.') >= 0) {
       return !service.isEmpty()
               && host.startsWith(node.podName() + ".")
               && host.indexOf('.') == host.lastIndexOf('.')
-          ? "which does not resolve: serviceName is " + service
-          : "";
+          ? Problem.error("which does not resolve: serviceName is " + service)
+          : Optional.empty();
     }
     Optional<Workload> client = client(bundle, node, listener)
         .filter(each -> bundle.dns().resolve(host, each).kind() != ResolvedHost.Kind.HOSTS_FILE);
     if (client.isPresent()) {
-      return "but there is no Service %s, and %s connects to that listener"
-          .formatted(host, client.get().object().displayName());
+      return Problem.error("but there is no Service %s, and %s connects to that listener"
+          .formatted(host, client.get().object().displayName()));
     }
     return listener.advertised().orElseThrow().port() == listener.bind().port()
             && bundle.dns().resolve(host, node.workload()).kind() != ResolvedHost.Kind.HOSTS_FILE
-        ? "but there is no Service %s".formatted(host)
-        : "";
+        ? Problem.error("but there is no Service " + host)
+        : Optional.empty();
   }
 
   /** Returns whether a listener is reachable from outside the Kubernetes cluster in any way. */

@@ -36,6 +36,7 @@ public final class InvalidOptionValue implements LintRule {
 
   @Override
   public void check(ManifestModel bundle, Reporter reporter) {
+    ZooKeeperServerId.check(bundle, reporter);
     Set<String> reported = new HashSet<>();
     for (KafkaNode node : bundle.nodes()) {
       if (!node.isReleaseKnown() && !node.image().isKnown()) {

@@ -5,77 +5,95 @@ import io.github.kafkak3s.lint.NodeRule;
 import io.github.kafkak3s.lint.Reporter;
 import io.github.kafkak3s.manifests.nodes.FormatCommand;
 import io.github.kafkak3s.manifests.nodes.FormatCommand.By;
+import io.github.kafkak3s.manifests.nodes.FormatTarget;
 import io.github.kafkak3s.manifests.nodes.KafkaNode;
+import io.github.kafkak3s.manifests.nodes.LogDirectory;
 import io.github.kafkak3s.manifests.nodes.NodeOption;
+import io.github.kafkak3s.manifests.shell.ShellText;
+import io.github.kafkak3s.manifests.start.KafkaStart;
 import java.util.List;
+import java.util.Optional;
 
-/** KK3004: reports a KRaft node whose log directories are never formatted. */
+/** KK3004: reports a KRaft node whose log directories are not formatted for it. */
 public final class StorageNeverFormatted implements NodeRule {
+  private static final String UNFORMATTED =
+      "Kafka exits with \"No readable meta.properties files found\"";
+
   @Override
   public void check(KafkaNode node, Reporter reporter) {
     if (node.isZooKeeper()) {
       return;
     }
-    String problem = formatsWithStockConfig(node)
-        ? "kafka-storage format uses the image's own configuration file, which has other log"
-            + " directories"
-        : problem(node.format());
-    if (!problem.isEmpty()) {
-      Place place = node.declared()
-          .firstExplicit(List.of("log.dirs", "log.dir"))
-          .map(NodeOption::keyPlace)
-          .orElse(node.declared().placeOfAbsent());
-      reporter
-          .at(place, problem)
-          .consequence(
-              node.format().by() == By.NOTHING || formatsWithStockConfig(node)
-                  ? "Kafka exits with \"No readable meta.properties files found\""
-                  : "kafka-storage format fails with \"argument --cluster-id/-t is required\","
-                      + " and the disk stays unformatted")
-          .help("run kafka-storage format --ignore-formatted --cluster-id <id> --config "
-              + "<file> before Kafka, with the same id for all pods");
-    }
-  }
-
-  /**
-   * Returns whether a script formats the storage with the stock config file of apache/kafka. That
-   * file's log directory is under /tmp, so the real log directories stay unformatted.
-   */
-  private static boolean formatsWithStockConfig(KafkaNode node) {
-    List<String> words = node.format().arguments();
-    String path = "";
-    for (int i = 1; i < words.size(); i++) {
-      boolean isNamed = words.get(i - 1).equals("--config") || words.get(i - 1).equals("-c");
-      path = isNamed ? words.get(i) : path;
-    }
-    String stock = path;
-    boolean isUntouched = node.runs().stream()
-        .flatMap(container -> container.runs().stream())
-        .allMatch(run -> run.isUnderstood() && !run.files().containsKey(stock));
-    return node.format().by() == By.SCRIPT
-        && node.image().isApache()
-        && stock.startsWith("/opt/kafka/config/")
-        && node.container().mountOf(stock).isEmpty()
-        && isUntouched
-        && node.start().configPath().filter(own -> !own.equals(stock)).isPresent()
-        && !node.logDirectories().isEmpty()
-        && node.logDirectories().stream().noneMatch(each -> each.path().startsWith("/tmp"));
-  }
-
-  private static String problem(FormatCommand format) {
+    FormatCommand format = node.format();
     if (format.by() == By.NOTHING) {
-      return "no command formats the log directories";
+      report(node, "no command formats the log directories", UNFORMATTED, reporter);
+    } else if (lacksClusterId(format)) {
+      report(
+          node,
+          "kafka-storage format is called without a cluster id",
+          "kafka-storage format fails with \"argument --cluster-id/-t is required\", and the disk"
+              + " stays unformatted",
+          reporter);
+    } else if (format.target().isPresent()) {
+      checkTarget(node, format.target().get(), reporter);
     }
-    boolean hasNoId = format.by() == By.SCRIPT
-        && !format.arguments().isEmpty()
-        && format.arguments().stream().noneMatch(StorageNeverFormatted::isIdOrUnknown);
-    return hasNoId ? "kafka-storage format is called without a cluster id" : "";
   }
 
-  private static boolean isIdOrUnknown(String word) {
-    return word.startsWith("-t")
-        || word.startsWith("--cluster-id")
-        || word.indexOf('<') >= 0
-        || word.indexOf('$') >= 0;
+  private static void checkTarget(KafkaNode node, FormatTarget target, Reporter reporter) {
+    if (target.includesLogDirectoryOf(node)) {
+      checkNodeId(node, target, reporter);
+    } else if (node.start().by() == KafkaStart.By.COMMAND
+        && !target.directories().isEmpty()
+        && !node.logDirectories().isEmpty()) {
+      // An image's entrypoint would format the remaining directories itself.
+      LogDirectory formatted = target.directories().get(0);
+      report(
+          node,
+          "kafka-storage format formats %s in container %s, which is not a log directory of Kafka"
+              .formatted(formatted.path(), target.container().name()),
+          UNFORMATTED,
+          reporter);
+    }
+  }
+
+  private static void checkNodeId(KafkaNode node, FormatTarget target, Reporter reporter) {
+    Optional<Long> own = node.effective().number("node.id").filter(id -> id >= 0);
+    if (own.isPresent() && target.nodeId().isPresent() && !own.equals(target.nodeId())) {
+      long stored = target.nodeId().get();
+      reporter
+          .at(
+              node.format().place(),
+              "the disk of %s is formatted with node.id %s from %s, but Kafka starts with node.id %s"
+                  .formatted(node.podName(), stored, target.file(), own.get()))
+          .consequence("Kafka exits with \"Stored node id %s doesn't match\"".formatted(stored))
+          .help("write each pod's node.id into the file that kafka-storage format reads; a disk on"
+              + " which Kafka has never started must then be formatted again");
+    }
+  }
+
+  private static void report(
+      KafkaNode node, String problem, String consequence, Reporter reporter) {
+    Place place = node.declared()
+        .firstExplicit(List.of("log.dirs", "log.dir"))
+        .map(NodeOption::keyPlace)
+        .orElse(node.declared().placeOfAbsent());
+    reporter
+        .at(place, problem)
+        .consequence(consequence)
+        .help("run kafka-storage format --ignore-formatted --cluster-id <id> --config "
+            + "<file> before Kafka, with the same id for all pods");
+  }
+
+  private static boolean lacksClusterId(FormatCommand format) {
+    return format.by() == By.SCRIPT
+        && !format.words().isEmpty()
+        && format.words().stream().noneMatch(StorageNeverFormatted::mayBeClusterId);
+  }
+
+  private static boolean mayBeClusterId(ShellText word) {
+    return !word.isKnown()
+        || word.raw().startsWith("-t")
+        || word.raw().startsWith("--cluster-id")
+        || word.raw().indexOf('$') >= 0;
   }
 }

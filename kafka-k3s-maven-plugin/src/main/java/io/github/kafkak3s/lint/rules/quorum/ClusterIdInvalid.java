@@ -9,11 +9,12 @@ import io.github.kafkak3s.lint.NodeRule;
 import io.github.kafkak3s.lint.Reporter;
 import io.github.kafkak3s.manifests.nodes.FormatCommand;
 import io.github.kafkak3s.manifests.nodes.KafkaNode;
+import io.github.kafkak3s.manifests.start.Placeholders;
 import java.util.Optional;
 
 /**
- * KK2111: reports an empty, malformed or well-known cluster id. Kafka itself accepts any text as a
- * cluster id.
+ * KK2111: reports an empty, malformed or well-known cluster id. Kafka 3.7 and later accept any text
+ * as a cluster id.
  */
 public final class ClusterIdInvalid implements NodeRule {
   @Override
@@ -33,6 +34,14 @@ public final class ClusterIdInvalid implements NodeRule {
               "an entrypoint that requires an id exits; Kafka itself starts, but cannot detect a"
                   + " disk or node of another cluster without an id")
           .help("generate an id once with kafka-storage random-uuid, and keep it in Git");
+    } else if (node.isBefore(Threshold.CLUSTER_ID_AS_TEXT)
+        && !ClusterIds.isUuid(id)
+        && Placeholders.in(id).isEmpty()) {
+      reporter
+          .at(format.clusterIdPlace(), "the cluster id " + id + " " + problem.orElseThrow())
+          .consequence("up to Kafka 3.6, kafka-storage format exits with \"does not appear to be a"
+              + " valid UUID\", and Kafka never starts")
+          .help("generate an id once with kafka-storage random-uuid, and keep it in Git");
     } else if (isOtherForm && node.isBefore(Threshold.CLUSTER_ID_AS_TEXT)) {
       reporter
           .at(format.clusterIdPlace(), "the cluster id " + id + " " + problem.orElseThrow())
@@ -48,8 +57,8 @@ public final class ClusterIdInvalid implements NodeRule {
           .severity(WARNING)
           .impact(Impact.IN_PRODUCTION)
           .consequence(
-              "Kafka accepts any text, including the id of another cluster: it then does not"
-                  + " detect a disk or node of the wrong cluster")
+              "if another cluster has the same id, Kafka does not detect a disk or node of the"
+                  + " wrong cluster")
           .help("generate an id once with kafka-storage random-uuid, and keep it in Git; a running"
               + " cluster must keep its id");
     }

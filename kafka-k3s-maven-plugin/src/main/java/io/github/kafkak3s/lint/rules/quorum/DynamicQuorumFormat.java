@@ -10,6 +10,7 @@ import io.github.kafkak3s.manifests.nodes.FormatCommand;
 import io.github.kafkak3s.manifests.nodes.FormatCommand.By;
 import io.github.kafkak3s.manifests.nodes.KafkaCluster;
 import io.github.kafkak3s.manifests.nodes.KafkaNode;
+import io.github.kafkak3s.manifests.shell.ShellText;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -101,8 +102,8 @@ public final class DynamicQuorumFormat implements LintRule {
    * known.
    */
   private static boolean isFormattedByKnownScript(KafkaNode node) {
-    for (String word : node.format().arguments()) {
-      if (word.indexOf('$') >= 0 || word.indexOf('<') >= 0 || word.isEmpty()) {
+    for (ShellText word : node.format().words()) {
+      if (!word.isKnown() || word.raw().indexOf('$') >= 0 || word.raw().isEmpty()) {
         return false;
       }
     }

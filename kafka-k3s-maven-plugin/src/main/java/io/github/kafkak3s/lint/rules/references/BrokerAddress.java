@@ -32,9 +32,11 @@ import java.util.regex.Pattern;
  * @param use how the client uses the address
  * @param node the YAML scalar that contains the address
  * @param line the 1-based line number within that scalar
+ * @param literal the whole value if the client receives it without a shell or parser that removes
+ *     quotes; otherwise an empty string
  */
 public record BrokerAddress(
-    String scheme, String host, int port, Use use, YamlScalar node, int line) {
+    String scheme, String host, int port, Use use, YamlScalar node, int line, String literal) {
   /** How a client uses a broker address. */
   public enum Use {
     /** The address is set in an environment variable or a command-line argument. */
@@ -52,7 +54,7 @@ public record BrokerAddress(
   private static final Pattern KEY = Pattern.compile(
       "(?<!quorum[._-])(?:(?:bootstrap|kafka|broker)[._-]?"
           + "(?:bootstrap|brokers?|servers?|list|connect|hosts?|ur[il]|addr(?:ess(?:es)?)?)"
-          + "|\\bbrokers|(?<!\\S)-b)[\"']?[ ]{0,4}[=: ][ ]{0,4}[\"']?",
+          + "|\\bbrokers|(?<!\\S)-b)[\"']?[ ]{0,4}[=: ][ ]{0,4}([\"']?)",
       Pattern.CASE_INSENSITIVE);
 
   /**
@@ -187,7 +189,8 @@ public record BrokerAddress(
             Matcher matcher = ANY.matcher(lines[i]);
             while (matcher.find()) {
               int port = Ports.number(matcher.group(2));
-              found.add(new BrokerAddress("", matcher.group(1), port, Use.DIRECT, scalar, i + 1));
+              found.add(
+                  new BrokerAddress("", matcher.group(1), port, Use.DIRECT, scalar, i + 1, ""));
             }
           }
         }
@@ -222,20 +225,35 @@ public record BrokerAddress(
         Matcher wait = WAIT.matcher(line);
         while (use == Use.DIRECT && found.size() < MAX_ADDRESSES && wait.find()) {
           int port = Ports.number(wait.group(2));
-          found.add(new BrokerAddress("", wait.group(1), port, Use.WAIT, node, i + 1));
+          found.add(new BrokerAddress("", wait.group(1), port, Use.WAIT, node, i + 1, ""));
         }
         Matcher key = KEY.matcher(line);
         while (line.indexOf(':') >= 0 && key.find()) {
+          String literal =
+              isLiteral(before, node, line, key) ? line.substring(key.start(1)).strip() : "";
           Matcher address = ADDRESS.matcher(line).region(key.end(), line.length());
           while (found.size() < MAX_ADDRESSES && address.lookingAt()) {
             int port = Ports.number(address.group(3));
             String scheme = address.group(1) == null ? "" : address.group(1);
-            found.add(new BrokerAddress(scheme, address.group(2), port, use, node, i + 1));
+            found.add(new BrokerAddress(scheme, address.group(2), port, use, node, i + 1, literal));
             address.region(address.end(), line.length());
           }
         }
       }
     }
+  }
+
+  /**
+   * Returns whether the value after a key reaches the client unchanged: it is a whole variable or
+   * argument, or a value in a properties file.
+   */
+  private static boolean isLiteral(String before, YamlScalar node, String line, Matcher key) {
+    if (node.pointer().endsWith(".properties")) {
+      return line.substring(0, key.start()).matches("\\s*[\\w.-]*");
+    }
+    boolean isOneLine = node.text().strip().indexOf('\n') < 0;
+    boolean isWhole = !before.isEmpty() && key.start(1) == before.length();
+    return isOneLine && (isWhole || node.text().matches("--[\\w.-]++=\\S++"));
   }
 
   /**

@@ -16,6 +16,8 @@ import io.github.kafkak3s.manifests.objects.Workload;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Function;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
 
 /**
  * Checks whether the bootstrap server hosts of clients resolve to brokers.
@@ -29,18 +31,41 @@ record BrokerNames(ManifestModel bundle, boolean mayHaveMoreServices) {
 
   private record Fault(Severity severity, String what, String help) {}
 
+  /** A way of writing bootstrap servers that Kafka's clients reject. */
+  private enum Misspelling {
+    QUOTES("[\"'].*", "quotes", "remove the quotes: only a shell would strip them"),
+    COMMENT(".*\\s#.*", "a comment", "move the comment to a line of its own"),
+    SEPARATOR(
+        ".*:[0-9]++(?:;|\\s++[^,]).*",
+        "a separator other than a comma",
+        "separate the servers with commas"),
+    PATH("[^/]*:[0-9]++/.*", "a slash after the port", "remove everything after the port");
+
+    private final Pattern pattern;
+    private final String what;
+    private final String help;
+
+    Misspelling(String pattern, String what, String help) {
+      this.pattern = Pattern.compile(pattern);
+      this.what = what;
+      this.help = help;
+    }
+  }
+
   void check(Reporter reporter) {
     if (bundle.nodes().isEmpty()) {
       return;
     }
     for (Workload client : bundle.workloads()) {
       if (bundle.nodesOf(client).isEmpty() && client.podSpec().at("dnsConfig") == null) {
+        List<BrokerAddress> addresses = BrokerAddress.of(bundle, client);
         checkSchemaRegistry(client, reporter);
+        addresses.forEach(address -> checkSpelling(client, address, reporter));
         check(
             client.object(),
             host -> bundle.dns().resolve(host, client),
             hasNoLocalBroker(client),
-            BrokerAddress.of(bundle, client),
+            addresses,
             reporter);
       }
     }
@@ -52,6 +77,24 @@ record BrokerNames(ManifestModel bundle, boolean mayHaveMoreServices) {
           BrokerAddress.ofTriggers(scaler),
           reporter);
     }
+  }
+
+  /** Reports a value that Kafka's clients cannot parse. An application may clean it up first. */
+  private void checkSpelling(Workload client, BrokerAddress address, Reporter reporter) {
+    Stream.of(Misspelling.values())
+        .filter(each ->
+            each.pattern.matcher(address.literal()).matches() && isBrokerPort(address.port()))
+        .findFirst()
+        .ifPresent(mistake -> reporter
+            .at(
+                address.place(),
+                "the bootstrap servers of %s contain %s"
+                    .formatted(client.displayName(), mistake.what))
+            .severity(WARNING)
+            .consequence(
+                "the client cannot connect; the Java client exits with \"Invalid url in bootstrap.servers\"")
+            .affectsKafka()
+            .help(mistake.help));
   }
 
   /**

@@ -49,6 +49,7 @@ public final class DanglingReference implements LintRule {
     boolean isReadable = bundle.set().otherDocuments().stream().noneMatch(EncryptedDocument::is);
     Set<String> made = ObjectSources.possibleNames(bundle);
     MisplacedObjects misplaced = new MisplacedObjects(bundle);
+    new SyncWaves(bundle, reporter).check();
     for (Workload workload : bundle.workloads()) {
       for (Mount mount : Mounts.undeclared(workload)) {
         reporter

@@ -110,8 +110,10 @@ public final class NotUnderstood implements LintRule {
     List<K8sObject> lost = bundle.set().kustomized().unmatchedPatches().stream()
         .filter(patch -> patch.node().at("spec", "template") != null && mentionsKafka(patch.node()))
         .toList();
-    for (Unresolved absent : bundle.set().kustomized().external().keySet()) {
-      if ((!lost.isEmpty() || absent.what().contains(KAFKA)) && reported.add(absent.place())) {
+    for (var external : bundle.set().kustomized().external().entrySet()) {
+      Unresolved absent = external.getKey();
+      if ((!lost.isEmpty() || external.getValue().name().contains(KAFKA))
+          && reported.add(absent.place())) {
         String what = lost.isEmpty() ? "Kafka" : lost.get(0).displayName();
         report(
             absent, what + " is not checked", "lint reports no errors of these brokers", reporter);

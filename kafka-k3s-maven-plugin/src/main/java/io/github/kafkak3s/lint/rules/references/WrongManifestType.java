@@ -1,5 +1,6 @@
 package io.github.kafkak3s.lint.rules.references;
 
+import io.github.kafkak3s.core.diagnostics.Impact;
 import io.github.kafkak3s.core.diagnostics.Texts;
 import io.github.kafkak3s.core.kubernetes.ApiFields;
 import io.github.kafkak3s.core.yaml.YamlNode;
@@ -14,6 +15,8 @@ import java.util.Optional;
 
 /** KK1004: reports a value of the wrong type or a string with invalid syntax. */
 public final class WrongManifestType implements LintRule {
+  private static final String CORRECT = "correct the value";
+
   @Override
   public void check(ManifestModel bundle, Reporter reporter) {
     bundle.set().kustomizations().forEach(each -> kustomization(each, reporter));
@@ -23,10 +26,12 @@ public final class WrongManifestType implements LintRule {
         Optional<String> fault =
             ManifestValues.fault(value.name(), value.node(), value.type().shape());
         if (fault.isPresent()) {
-          report(value.node(), fault.get(), object, reporter);
+          report(value.node(), fault.get(), object, reporter)
+              .help(help(value.node(), value.type().shape()));
         }
       }
-      FieldValidator.SyntaxFaults faults = (node, fault) -> report(node, fault, object, reporter);
+      FieldValidator.SyntaxFaults faults =
+          (node, fault) -> report(node, fault, object, reporter).help(CORRECT);
       new FieldValidator(object, faults, (place, fault, help) -> {}).check(values);
     }
   }
@@ -42,24 +47,32 @@ public final class WrongManifestType implements LintRule {
     object.node().itemsAt("labels").forEach(each -> texts.addAll(each.scalarsAt("pairs")));
     for (YamlScalar text : texts) {
       ManifestValues.fault("", text, ApiFields.Shape.TEXT)
-          .ifPresent(fault -> report(text, fault, object, reporter));
+          .ifPresent(fault -> report(text, fault, object, reporter)
+              .help(help(text, ApiFields.Shape.TEXT))
+              .impact(Impact.NOT_APPLIED)
+              .consequence("Kustomize rejects the whole kustomization"));
     }
   }
 
-  private static void report(YamlNode node, String fault, K8sObject object, Reporter reporter) {
+  private static Reporter.FindingBuilder report(
+      YamlNode node, String fault, K8sObject object, Reporter reporter) {
     String shown = node instanceof YamlScalar scalar
         ? Texts.shown(scalar.text()) + ": it is "
         : node.kind() + ", ";
-    reporter
+    return reporter
         .at(
             node.place(),
             "%s of %s is invalid: %s%s"
                 .formatted(Texts.shown(TypedValue.path(node)), object.displayName(), shown, fault))
         .consequence("the API server rejects the object")
-        .affectsKafka()
-        .help(
-            fault.endsWith("not a string")
-                ? "quote it: \"%s\"".formatted(Texts.shown(((YamlScalar) node).text()))
-                : "correct the value");
+        .affectsKafka();
+  }
+
+  /** A scalar is invalid in a string field only if YAML reads it as another type. */
+  private static String help(YamlNode node, ApiFields.Shape shape) {
+    boolean needsString = shape == ApiFields.Shape.TEXT || shape == ApiFields.Shape.BYTES;
+    return needsString && node instanceof YamlScalar scalar
+        ? "quote it: \"%s\"".formatted(Texts.shown(scalar.text()))
+        : CORRECT;
   }
 }

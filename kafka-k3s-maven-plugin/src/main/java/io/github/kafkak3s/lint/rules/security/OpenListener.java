@@ -29,7 +29,7 @@ public final class OpenListener implements LintRule {
           if (!listener.isController()
               && listener.isPlaintext()
               && !HostForm.isLoopback(listener.bind().host())) {
-            Optional<ExternalAccess> access = ExternalAccess.to(bundle, routes, node).stream()
+            Optional<ExternalAccess> access = ExternalAccess.openTo(bundle, routes, node).stream()
                 .filter(way -> way.listener().equals(listener))
                 .findFirst();
             check(access, node, listener, secured.get(), reporter);

@@ -8,7 +8,8 @@ import java.util.regex.Pattern;
 
 /**
  * Finds passwords in text: {@code password=…} in properties files, JAAS configurations and command
- * lines, and {@code user_<name>=…} in the login modules of Kafka and ZooKeeper.
+ * lines, and {@code user_<name>=…} in the login modules of Kafka and ZooKeeper. Comments are
+ * skipped.
  */
 final class PasswordFinder {
   private static final String WORD = "password";
@@ -17,6 +18,14 @@ final class PasswordFinder {
 
   private static final Pattern OPTION =
       Pattern.compile("(?<![\\p{L}\\p{N}_.@-])([\\p{L}\\p{N}_.@-]++) *=");
+
+  /**
+   * Matches a comment in a script, YAML, properties, INI, JAAS or XML file, as group 1. Quoted text
+   * is matched too, so that comment signs inside it are skipped.
+   */
+  private static final Pattern COMMENT = Pattern.compile("\"[^\"\n]*+\"|'[^'\n]*+'"
+      + "|((?m:^)[ \t]*+[!;].*|(?<!\\S)(?<!= )(?:#|//).*"
+      + "|(?<!\\S)/\\*[\\s*](?s:.*?)(?:\\*/|\\z)|<!--(?s:.*?)(?:-->|\\z))");
 
   private PasswordFinder() {}
 
@@ -38,7 +47,7 @@ final class PasswordFinder {
       return found;
     }
     int number = 0;
-    for (String line : text.split("\n", -1)) {
+    for (String line : withoutComments(text).split("\n", -1)) {
       number++;
       Matcher option = OPTION.matcher(line);
       while (option.find()) {
@@ -50,6 +59,13 @@ final class PasswordFinder {
       }
     }
     return found;
+  }
+
+  /** Removes comments, and keeps their line breaks. */
+  private static String withoutComments(String text) {
+    return COMMENT
+        .matcher(text)
+        .replaceAll(match -> match.group(1) == null ? "$0" : match.group().replaceAll("[^\n]", ""));
   }
 
   private static String value(String text, int from) {

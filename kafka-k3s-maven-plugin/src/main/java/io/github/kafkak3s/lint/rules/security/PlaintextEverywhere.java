@@ -42,7 +42,7 @@ public final class PlaintextEverywhere implements ClusterRule {
     Optional<ExternalAccess> access = Optional.empty();
     for (KafkaNode each : cluster.nodes()) {
       if (access.isEmpty()) {
-        access = ExternalAccess.to(bundle, routes, each).stream().findFirst();
+        access = ExternalAccess.openTo(bundle, routes, each).stream().findFirst();
         node = access.isPresent() ? each : node;
       }
     }

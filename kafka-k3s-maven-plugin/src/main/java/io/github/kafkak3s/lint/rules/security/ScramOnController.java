@@ -10,6 +10,7 @@ import io.github.kafkak3s.manifests.nodes.KafkaCluster;
 import io.github.kafkak3s.manifests.nodes.KafkaNode;
 import io.github.kafkak3s.manifests.nodes.NodeListener;
 import io.github.kafkak3s.manifests.nodes.NodeOption;
+import io.github.kafkak3s.manifests.shell.ShellText;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
@@ -114,15 +115,16 @@ public final class ScramOnController implements LintRule {
   private static boolean lacksCredentials(KafkaImage image, FormatCommand format) {
     return switch (format.by()) {
       case IMAGE -> image.mapsAllKafkaVariables();
-      case SCRIPT -> lacksFlag(format.arguments());
+      case SCRIPT -> lacksFlag(format.words());
       case NOTHING, UNKNOWN -> false;
     };
   }
 
-  private static boolean lacksFlag(List<String> arguments) {
+  private static boolean lacksFlag(List<ShellText> arguments) {
     boolean isValue = false;
-    for (String word : arguments) {
-      boolean mayBeFlag = !isValue && !word.startsWith("-") && word.contains("<unknown>");
+    for (ShellText argument : arguments) {
+      String word = argument.raw();
+      boolean mayBeFlag = !isValue && !word.startsWith("-") && !argument.isKnown();
       if (mayBeFlag || word.startsWith("--add-scram") || word.startsWith("-S")) {
         return false;
       }

@@ -1,0 +1,41 @@
+package io.github.kafkak3s.lint.rules.options;
+
+import io.github.kafkak3s.lint.Reporter;
+import io.github.kafkak3s.manifests.ManifestModel;
+import io.github.kafkak3s.manifests.ZooKeeper;
+import io.github.kafkak3s.manifests.objects.Container;
+import io.github.kafkak3s.manifests.objects.Workload;
+import java.util.Set;
+
+/** Checks that the server ID of Kafka's ZooKeeper is a number. */
+final class ZooKeeperServerId {
+  /** The variables that the images of Confluent, Docker and Bitnami write to {@code myid}. */
+  private static final Set<String> VARIABLES =
+      Set.of("ZOOKEEPER_SERVER_ID", "ZOO_MY_ID", "ZOO_SERVER_ID");
+
+  private ZooKeeperServerId() {}
+
+  static void check(ManifestModel bundle, Reporter reporter) {
+    for (Workload workload : ZooKeeper.usedBy(bundle, bundle.firstNodes())) {
+      for (Container container : workload.containers()) {
+        // A command of its own may derive the ID from the variable.
+        if (ZooKeeper.runsIn(container) && container.commandLine().isEmpty()) {
+          container.env().stream()
+              .filter(entry -> VARIABLES.contains(entry.name()) && isPodName(entry))
+              .forEach(entry -> reporter
+                  .at(
+                      entry.place(),
+                      "%s of %s is the name of the pod, not a number"
+                          .formatted(entry.name(), workload.displayName()))
+                  .consequence("ZooKeeper exits, and Kafka cannot start without it")
+                  .help("derive a number from the pod's ordinal in a start script, and export it"));
+        }
+      }
+    }
+  }
+
+  private static boolean isPodName(Container.EnvEntry entry) {
+    String field = entry.node().textAt("valueFrom", "fieldRef", "fieldPath");
+    return field.equals("metadata.name") || field.contains("statefulset.kubernetes.io/pod-name");
+  }
+}

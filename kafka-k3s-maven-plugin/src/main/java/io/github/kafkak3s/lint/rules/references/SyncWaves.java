@@ -1,0 +1,152 @@
+package io.github.kafkak3s.lint.rules.references;
+
+import io.github.kafkak3s.core.diagnostics.Severity;
+import io.github.kafkak3s.lint.Reporter;
+import io.github.kafkak3s.manifests.ManifestModel;
+import io.github.kafkak3s.manifests.nodes.KafkaCluster;
+import io.github.kafkak3s.manifests.nodes.KafkaNode;
+import io.github.kafkak3s.manifests.objects.K8sObject;
+import io.github.kafkak3s.manifests.objects.Reference;
+import io.github.kafkak3s.manifests.objects.SecretSource;
+import io.github.kafkak3s.manifests.objects.Workload;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+
+/**
+ * Reports objects that Argo CD applies only after something that needs them. Argo CD starts a wave
+ * when all objects of the previous wave are healthy, so the first sync never ends.
+ */
+record SyncWaves(ManifestModel bundle, Reporter reporter) {
+  private static final String WAVE = "argocd.argoproj.io/sync-wave";
+  private static final String HOOK = "argocd.argoproj.io/hook";
+  private static final List<String> PHASES = List.of("PreSync", "Sync", "PostSync");
+
+  /** The position of an object in a sync: its phase, then its wave in that phase. */
+  private record Step(String phase, int wave) {
+    /** Returns empty if the object is not part of an ordinary sync, or is a Helm hook. */
+    static Optional<Step> of(K8sObject object) {
+      Map<String, String> annotations = object.annotations();
+      String phase = annotations.getOrDefault(HOOK, "Sync");
+      String wave = annotations.getOrDefault(WAVE, "0");
+      return PHASES.contains(phase)
+              && wave.matches("[-+]?[0-9]{1,9}")
+              && !annotations.containsKey("helm.sh/hook")
+          ? Optional.of(new Step(phase, Integer.parseInt(wave)))
+          : Optional.empty();
+    }
+
+    boolean isBefore(Step other) {
+      return phase.equals(other.phase)
+          ? wave < other.wave
+          : PHASES.indexOf(phase) < PHASES.indexOf(other.phase);
+    }
+
+    String displayName() {
+      return phase.equals("Sync")
+          ? "sync wave " + wave
+          : "wave %s of the %s hooks".formatted(wave, phase);
+    }
+  }
+
+  void check() {
+    if (bundle.set().objects().stream().noneMatch(K8sObject::usesArgoCd)) {
+      return;
+    }
+    for (Workload workload : bundle.workloads()) {
+      // Argo CD does not wait for the pods of a CronJob.
+      if (!workload.object().is("CronJob")) {
+        for (K8sObject needed : dependencies(workload)) {
+          check(workload.object(), needed);
+          secretBackend(needed).ifPresent(backend -> check(needed, backend));
+        }
+      }
+    }
+  }
+
+  /** Returns the objects without which the pods of a workload do not become ready or complete. */
+  private Set<K8sObject> dependencies(Workload workload) {
+    Set<K8sObject> needed = new LinkedHashSet<>();
+    String namespace = workload.object().namespace();
+    boolean needsPeers =
+        bundle.nodesOf(workload).stream().anyMatch(node -> node.voterList().size() > 1);
+    for (Reference reference : Reference.of(workload)) {
+      if (reference.isOptional() || reference.use() == Reference.Use.PEERS && !needsPeers) {
+        continue;
+      }
+      bundle
+          .set()
+          .find(reference.kind(), namespace, reference.name())
+          .or(() -> SecretSource.of(bundle.set().objects()).stream()
+              .filter(source ->
+                  reference.kind().equals("Secret") && source.produces(namespace, reference.name()))
+              .map(SecretSource::object)
+              .findFirst())
+          .ifPresent(needed::add);
+    }
+    for (KafkaCluster cluster : bundle.clusters()) {
+      if (cluster.workloads().contains(workload)
+          && bundle.nodesOf(workload).stream().noneMatch(KafkaNode::isController)) {
+        cluster
+            .controllers()
+            .forEach(controller -> needed.add(controller.workload().object()));
+      }
+    }
+    if (workload.object().is("Job")) {
+      for (BrokerAddress address : BrokerAddress.of(bundle, workload)) {
+        bundle.kafkaWorkloads().stream()
+            .filter(bundle.dns().resolve(address.host(), workload)::refersTo)
+            .forEach(kafka -> needed.add(kafka.object()));
+      }
+    }
+    return needed;
+  }
+
+  /**
+   * Returns the issuer of a Certificate or the store of an ExternalSecret, if it is in the bundle.
+   */
+  private Optional<K8sObject> secretBackend(K8sObject source) {
+    boolean isCertificate = source.is("Certificate");
+    String field = isCertificate ? "issuerRef" : "secretStoreRef";
+    String kind = source.node().textAt("spec", field, "kind");
+    return bundle
+        .set()
+        .find(
+            kind.isEmpty() ? (isCertificate ? "Issuer" : "SecretStore") : kind,
+            source.namespace(),
+            source.node().textAt("spec", field, "name"));
+  }
+
+  private void check(K8sObject user, K8sObject needed) {
+    Optional<Step> early = Step.of(user);
+    Optional<Step> late = Step.of(needed);
+    if (early.isEmpty()
+        || late.isEmpty()
+        || !early.get().isBefore(late.get())
+        || bundle.set().isShared(needed)) {
+      return;
+    }
+    reporter
+        .at(
+            needed.keyPlaceOf("metadata", "annotations", WAVE),
+            "%s is in %s, but %s needs it earlier, in %s"
+                .formatted(
+                    needed.displayName(),
+                    late.get().displayName(),
+                    user.displayName(),
+                    early.get().displayName()))
+        .severity(Severity.WARNING)
+        .consequence(
+            "the first sync never ends: Argo CD waits for %s to become healthy before it applies %s"
+                .formatted(user.displayName(), needed.displayName()))
+        .help(
+            early.get().phase().equals(late.get().phase())
+                ? "annotate %s with %s: \"%s\""
+                    .formatted(needed.displayName(), WAVE, early.get().wave())
+                : "change the annotation %s so that %s comes first"
+                    .formatted(HOOK, needed.displayName()))
+        .related(user.place(), "the object that needs it");
+  }
+}

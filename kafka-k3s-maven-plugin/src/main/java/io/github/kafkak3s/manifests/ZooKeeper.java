@@ -1,0 +1,33 @@
+package io.github.kafkak3s.manifests;
+
+import io.github.kafkak3s.manifests.dns.ResolvedHost;
+import io.github.kafkak3s.manifests.nodes.KafkaNode;
+import io.github.kafkak3s.manifests.objects.Container;
+import io.github.kafkak3s.manifests.objects.Workload;
+import java.util.ArrayList;
+import java.util.List;
+
+/** Finds the ZooKeeper servers that Kafka depends on, up to release 3.9. */
+public final class ZooKeeper {
+  private ZooKeeper() {}
+
+  /** Returns whether a container runs ZooKeeper, even from a Kafka image. */
+  public static boolean runsIn(Container container) {
+    return container.image().repository().endsWith("zookeeper")
+        || container.commandLine().stream()
+            .anyMatch(word -> word.text().contains("zookeeper-server-start"));
+  }
+
+  /** Returns the workloads that {@code zookeeper.connect} of the given Kafka nodes refers to. */
+  public static List<Workload> usedBy(ManifestModel bundle, List<KafkaNode> nodes) {
+    List<ResolvedHost> hosts = new ArrayList<>();
+    for (KafkaNode node : nodes) {
+      for (String server : node.declared().list("zookeeper.connect").orElse(List.of())) {
+        hosts.add(bundle.dns().resolve(server.replaceFirst("[:/].*", ""), node.workload()));
+      }
+    }
+    return bundle.workloads().stream()
+        .filter(workload -> hosts.stream().anyMatch(host -> host.refersTo(workload)))
+        .toList();
+  }
+}

@@ -1,0 +1,36 @@
+package io.github.kafkak3s.manifests.nodes;
+
+import io.github.kafkak3s.manifests.objects.Container;
+import io.github.kafkak3s.manifests.start.ContainerFiles;
+import java.util.List;
+import java.util.Optional;
+
+/**
+ * The result of a {@code kafka-storage format} command, according to the properties file that it
+ * reads.
+ *
+ * @param file the path of the properties file
+ * @param container the container that runs the command
+ * @param nodeId the node ID that the command stores in {@code meta.properties}, if known
+ * @param directories the formatted directories, as the container sees them; empty if unknown
+ */
+public record FormatTarget(
+    String file, Container container, Optional<Long> nodeId, List<LogDirectory> directories) {
+
+  /** Returns whether the command formats any log directory of a node. */
+  public boolean includesLogDirectoryOf(KafkaNode node) {
+    return directories.stream()
+        .anyMatch(formatted -> node.logDirectories().stream()
+            .anyMatch(
+                used -> location(formatted, container).equals(location(used, node.container()))));
+  }
+
+  /** Identifies a directory across containers, which may mount a volume at different paths. */
+  private static List<String> location(LogDirectory directory, Container seenFrom) {
+    return directory
+        .mount()
+        .map(mount ->
+            List.of("volume", mount.volume(), ContainerFiles.inVolume(mount, directory.path())))
+        .orElse(List.of("container", seenFrom.name(), directory.path()));
+  }
+}

@@ -1,0 +1,66 @@
+package io.github.kafkak3s.manifests.objects;
+
+import io.github.kafkak3s.core.yaml.YamlMap;
+import io.github.kafkak3s.core.yaml.YamlNode;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/**
+ * A Flux Kustomization, or one source of an Argo CD Application: it applies a directory of a Git
+ * repository, and may change the objects on the way.
+ *
+ * @param path the directory, relative to the root of the repository
+ * @param overrides the settings that change the objects, by field name
+ */
+public record Deployer(K8sObject object, String path, Map<String, YamlMap.Entry> overrides) {
+
+  /** Returns the deployers that an object defines; usually none. */
+  public static List<Deployer> of(K8sObject object) {
+    YamlNode node = object.node();
+    if (object.is("Kustomization") && object.group().equals("kustomize.toolkit.fluxcd.io")) {
+      return List.of(of(object, node.textAt("spec", "path"), node.at("spec")));
+    }
+    if (!object.is("Application") || !object.group().equals("argoproj.io")) {
+      return List.of();
+    }
+    return Stream.concat(
+            Stream.ofNullable(node.at("spec", "source")), node.itemsAt("spec", "sources").stream())
+        .filter(source -> source.at("path") != null)
+        .map(source -> of(object, source.textAt("path"), source.at("kustomize")))
+        .toList();
+  }
+
+  private static Deployer of(K8sObject object, String path, YamlNode overrides) {
+    return new Deployer(
+        object, normalized(path), overrides instanceof YamlMap map ? map.byName() : Map.of());
+  }
+
+  /** Removes {@code .}, {@code ..} and empty segments from a path. */
+  public static String normalized(String path) {
+    return Stream.of(path.split("/"))
+        .filter(segment -> !segment.matches("\\.{0,2}"))
+        .collect(Collectors.joining("/"));
+  }
+
+  /**
+   * Returns whether the path may name a directory. The root of the repository is unknown, so either
+   * path may have additional leading segments.
+   */
+  public boolean mayPointTo(String directory) {
+    String other = normalized(directory);
+    return path.equals(other)
+        || !path.isEmpty()
+            && !other.isEmpty()
+            && (path.endsWith("/" + other) || other.endsWith("/" + path));
+  }
+
+  /** Returns the setting that moves every object to one namespace, if any. */
+  public Optional<YamlMap.Entry> namespace() {
+    return Optional.ofNullable(
+            overrides.get(object.is("Application") ? "namespace" : "targetNamespace"))
+        .filter(entry -> !entry.value().textAt().isEmpty());
+  }
+}
