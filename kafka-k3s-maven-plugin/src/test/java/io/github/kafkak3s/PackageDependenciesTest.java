@@ -68,6 +68,7 @@ class PackageDependenciesTest {
       .resideOutsideOfPackages(
           ROOT + "brokers.local.child..",
           ROOT + "provision..",
+          ROOT + "backup..",
           ROOT + "node..",
           ROOT + "inspect..",
           ROOT + "forward..")
@@ -95,6 +96,14 @@ class PackageDependenciesTest {
       .should()
       .dependOnClassesThat()
       .resideOutsideOfPackages(ROOT + "provision..", "org.apache.kafka..", "java..");
+
+  @ArchTest
+  static final ArchRule backupProgramUsesOnlyKafkaClients = noClasses()
+      .that()
+      .resideInAPackage(ROOT + "backup..")
+      .should()
+      .dependOnClassesThat()
+      .resideOutsideOfPackages(ROOT + "backup..", "org.apache.kafka..", "java..");
 
   @ArchTest
   static final ArchRule programsInKafkaPodsUseOnlyKafkaLibraries = noClasses()

@@ -1,0 +1,68 @@
+package io.github.kafkak3s.backup;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertThrows;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import java.io.IOException;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import org.apache.kafka.clients.consumer.OffsetAndMetadata;
+import org.junit.jupiter.api.Test;
+
+class ManifestTest {
+  /** Backups in this format exist. Do not edit this text. */
+  private static final String VERSION_1 = """
+      format=1
+      topic/orders/id=q3mBf0RzTkSVh7nXw2LdYA
+      topic/orders/partitions=2
+      topic/orders/replicas=3
+      topic/orders/config/cleanup.policy=compact
+      topic/orders/1/parent=/links/topics/orders
+      topic/orders/1/start=5
+      topic/orders/1/end=70
+      topic/orders/1/bytes=4096
+      topic/orders/1/group/billing=42 some metadata
+      """;
+
+  @Test
+  void readsVersionOne() throws IOException {
+    Manifest.Topic topic = Manifest.parse(VERSION_1).topic("orders").orElseThrow();
+    assertEquals(
+        List.of("q3mBf0RzTkSVh7nXw2LdYA", 2, 3, Map.of("cleanup.policy", "compact")),
+        List.of(topic.id(), topic.partitionCount(), topic.replicationFactor(), topic.config()));
+    assertEquals(Optional.empty(), topic.partition(0));
+    Manifest.Partition saved = topic.partition(1).orElseThrow();
+    assertEquals(
+        List.of("/links/topics/orders", 5L, 70L, 4096L),
+        List.of(saved.parent(), saved.startOffset(), saved.endOffset(), saved.bytes()));
+    assertEquals(
+        Map.of("billing", new OffsetAndMetadata(42, "some metadata")), saved.groupOffsets());
+  }
+
+  @Test
+  void refusesNewerVersion() {
+    String newer = VERSION_1.replace("format=1", "format=2");
+    String message =
+        assertThrows(BackupException.class, () -> Manifest.parse(newer)).getMessage();
+    assertTrue(message.contains("Upgrade the plugin"), message);
+  }
+
+  @Test
+  void preservesUnusualGroupNamesAndMetadata() throws IOException {
+    Map<String, OffsetAndMetadata> offsets = Map.of(
+        "a/b = c:d", new OffsetAndMetadata(1, ""),
+        "#größe\n", new OffsetAndMetadata(2, " two\nlines \\"),
+        "", new OffsetAndMetadata(3, "€"));
+    Manifest manifest = new Manifest();
+    manifest.addTopic("a.b", "other", 1, 1, Map.of());
+    offsets.forEach(
+        manifest.addTopic("a", "id", 1, 1, Map.of()).addPartition(0, "/", 0, 9, 0)::addGroupOffset);
+    Manifest read = Manifest.parse(manifest.format());
+    assertEquals(Set.of("a", "a.b"), read.topicNames());
+    assertEquals(
+        offsets, read.topic("a").orElseThrow().partition(0).orElseThrow().groupOffsets());
+  }
+}

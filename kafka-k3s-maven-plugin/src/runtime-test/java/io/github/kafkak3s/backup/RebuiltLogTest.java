@@ -1,0 +1,183 @@
+package io.github.kafkak3s.backup;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertThrows;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import java.io.ByteArrayOutputStream;
+import java.io.IOException;
+import java.nio.ByteBuffer;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.List;
+import java.util.Map;
+import org.apache.kafka.clients.admin.Config;
+import org.apache.kafka.clients.admin.ConfigEntry;
+import org.apache.kafka.common.compress.Compression;
+import org.apache.kafka.common.record.ControlRecordType;
+import org.apache.kafka.common.record.EndTransactionMarker;
+import org.apache.kafka.common.record.MemoryRecords;
+import org.apache.kafka.common.record.RecordBatch;
+import org.apache.kafka.common.record.SimpleRecord;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.function.Executable;
+import org.junit.jupiter.api.io.TempDir;
+
+/** Kafka's own classes write the input segments and read the output. */
+class RebuiltLogTest {
+  private static final long DAY = 86_400_000;
+
+  @TempDir
+  Path directory;
+
+  @Test
+  void keepsOnlyCommittedRecordsAtTheirOffsets() throws IOException {
+    segment(0, transactional(0, 1, "committed"), transactional(1, 2, "aborted"), plain(2, "plain"));
+    segment(
+        3,
+        marker(3, 2, ControlRecordType.ABORT),
+        transactional(4, 2, "retried"),
+        marker(5, 1, ControlRecordType.COMMIT),
+        marker(6, 2, ControlRecordType.COMMIT),
+        transactional(7, 1, "open"));
+    build(8);
+    assertEquals(List.of("0 committed", "2 plain", "4 retried"), records());
+  }
+
+  @Test
+  void dropsTransactionThatCommitsAfterTheEndOffset() throws IOException {
+    segment(0, plain(0, "a"), transactional(1, 1, "late"), marker(2, 1, ControlRecordType.COMMIT));
+    build(2);
+    assertEquals(List.of("0 a"), records());
+  }
+
+  @Test
+  void ignoresTornBatchAfterTheEndOffset() throws IOException {
+    segment(0, plain(0, "a"), Arrays.copyOf(plain(1, "torn"), 30));
+    build(1);
+    assertEquals(List.of("0 a"), records());
+  }
+
+  @Test
+  void keepsGapsOfCompactionAndEndsWithEmptySegment() throws IOException {
+    segment(0, plain(5, "a"), plain(9, "b"));
+    segment(20);
+    build(20);
+    assertEquals(List.of("5 a", "9 b"), records());
+    assertEquals(0, Files.size(directory.resolve("rebuilt/00000000000000000020.log")));
+  }
+
+  @Test
+  void rejectsSegmentsThatEndTooEarly() throws IOException {
+    segment(0, plain(0, "a"));
+    assertRefused("end at offset 1 instead of 2", () -> build(2));
+  }
+
+  @Test
+  void rejectsEveryDamagedByteAndEveryTruncation() throws IOException {
+    byte[] intact = plain(1, "value");
+    for (int position = 0; position < intact.length; position++) {
+      byte[] flipped = intact.clone();
+      flipped[position] ^= 0x41;
+      segment(0, plain(0, "a"), Arrays.copyOf(intact, position));
+      assertThrows(BackupException.class, () -> build(2), "truncated at " + position);
+      // The checksum does not cover the leader epoch, which is overwritten anyway.
+      if (position < 12 || position >= 16) {
+        segment(0, plain(0, "a"), flipped);
+        assertThrows(BackupException.class, () -> build(2), "damaged at " + position);
+      }
+    }
+    assertFalse(Files.exists(directory.resolve("rebuilt")));
+  }
+
+  @Test
+  void refusesOnlyRecordsThatRetentionWouldDelete() throws IOException {
+    segment(0, plain(0, "a"));
+    segment(1, plain(1, "b"));
+    List<RebuiltLog> logs = List.of(build(2));
+    long now = 11 * DAY;
+    RetentionCheck.run("t", logs, config("delete", 10 * DAY, -1), Map.of(), now);
+    RetentionCheck.run("t", logs, config("delete", -1, 1000), Map.of(), now);
+    RetentionCheck.run("t", logs, config("compact", DAY, 1), Map.of(), now);
+    RetentionCheck.run("t", logs, config("delete", -1, 1), Map.of("retention.bytes", "1"), now);
+    assertRefused(
+        "Set retention.ms: " + 12 * DAY,
+        () -> RetentionCheck.run("t", logs, config("compact,delete", DAY, -1), Map.of(), now));
+    assertRefused(
+        "Set retention.bytes: " + logs.get(0).bytes(),
+        () -> RetentionCheck.run("t", logs, config("delete", -1, 1), Map.of(), now));
+  }
+
+  private static Config config(String policy, long millis, long bytes) {
+    return new Config(List.of(
+        new ConfigEntry("cleanup.policy", policy),
+        new ConfigEntry("retention.ms", Long.toString(millis)),
+        new ConfigEntry("retention.bytes", Long.toString(bytes))));
+  }
+
+  private static void assertRefused(String expected, Executable action) {
+    String message = assertThrows(BackupException.class, action).getMessage();
+    assertTrue(message.contains(expected), message);
+  }
+
+  private RebuiltLog build(long endOffset) throws IOException {
+    return RebuiltLog.build(directory.resolve("0"), endOffset, directory.resolve("rebuilt"));
+  }
+
+  /** Returns offset and value of each record, and checks that no batch refers to a producer. */
+  private List<String> records() throws IOException {
+    List<String> records = new ArrayList<>();
+    for (Path file : Disk.list(directory.resolve("rebuilt"))) {
+      if (file.toString().endsWith(".log")) {
+        ByteBuffer bytes = ByteBuffer.wrap(Files.readAllBytes(file));
+        for (RecordBatch batch : MemoryRecords.readableRecords(bytes).batches()) {
+          batch.ensureValid();
+          assertFalse(batch.hasProducerId() || batch.isTransactional() || batch.isControlBatch());
+          assertEquals(0, batch.partitionLeaderEpoch());
+          batch.forEach(each -> records.add(each.offset() + " " + UTF_8.decode(each.value())));
+        }
+      }
+    }
+    return records;
+  }
+
+  private void segment(long baseOffset, byte[]... batches) throws IOException {
+    ByteArrayOutputStream bytes = new ByteArrayOutputStream();
+    for (byte[] batch : batches) {
+      bytes.write(batch);
+    }
+    String digits = Long.toString(baseOffset);
+    Path partition = Files.createDirectories(directory.resolve("0"));
+    Files.write(
+        partition.resolve("0".repeat(20 - digits.length()) + digits + ".log"), bytes.toByteArray());
+  }
+
+  private static byte[] plain(long offset, String value) {
+    return bytes(MemoryRecords.withIdempotentRecords(
+        offset, Compression.NONE, 9, (short) 0, 0, 3, record(value)));
+  }
+
+  private static byte[] transactional(long offset, long producer, String value) {
+    return bytes(MemoryRecords.withTransactionalRecords(
+        offset, Compression.gzip().build(), producer, (short) 0, 0, 3, record(value)));
+  }
+
+  private static byte[] marker(long offset, long producer, ControlRecordType type) {
+    return bytes(MemoryRecords.withEndTransactionMarker(
+        offset, DAY, 3, producer, (short) 0, new EndTransactionMarker(type, 0)));
+  }
+
+  private static SimpleRecord record(String value) {
+    return new SimpleRecord(DAY, value.getBytes(UTF_8));
+  }
+
+  private static byte[] bytes(MemoryRecords records) {
+    byte[] bytes = new byte[records.sizeInBytes()];
+    records.buffer().get(bytes);
+    return bytes;
+  }
+}

@@ -1,0 +1,83 @@
+package io.github.kafkak3s.backup;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertThrows;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.function.Executable;
+
+class RestorePlanTest {
+  private final List<Snapshot> snapshots = new ArrayList<>();
+  private final Map<String, Manifest> manifests = new HashMap<>();
+
+  @Test
+  void takesEachPartitionFromTheNewestSnapshotThatHasIt() throws Exception {
+    snapshot(10, "shop/kafka", "id", 0, 1, 2);
+    snapshot(20, "shop/kafka", "id", 0, 1);
+    snapshot(30, "shop/kafka", "id", 1);
+    snapshot(35, "other/kafka", "id", 0, 1, 2);
+    snapshot(40, "shop/kafka", "id", 0, 1, 2);
+    assertEquals(Map.of(0, "20", 1, "30", 2, "10"), sources(40));
+    assertEquals(Map.of(0, "40", 1, "40", 2, "40"), sources(41));
+  }
+
+  @Test
+  void neverMixesInAnEarlierTopicOfTheSameName() throws Exception {
+    snapshot(10, "shop/kafka", "deleted", 0, 1, 2);
+    snapshot(20, "shop/kafka", "recreated", 1);
+    assertEquals(Map.of(1, "20"), sources(30));
+  }
+
+  @Test
+  void namesTheOldestRestorePointIfTheTimeIsTooEarly() {
+    snapshot(10, "shop/kafka", "id", 0);
+    snapshot(20, "shop/kafka", "id", 0);
+    assertRefused("Set restore.before to 1970-01-01T00:00:11Z or later", () -> plan(5));
+  }
+
+  @Test
+  void namesTheOtherClustersIfThisOneHasNoBackup() {
+    snapshot(10, "other/kafka", "id", 0);
+    assertRefused("Set restore.from to one of [other/kafka]", () -> plan(20));
+  }
+
+  @Test
+  void refusesTopicThatWasAlreadyDeleted() {
+    snapshot(10, "shop/kafka", "id", 0);
+    assertRefused("before it was deleted", () -> plan(20).sources("payments"));
+  }
+
+  private void snapshot(int second, String cluster, String topicId, int... partitions) {
+    String id = Integer.toString(second);
+    snapshots.add(0, new Snapshot(id, Instant.ofEpochSecond(second), "kafka-0", cluster, "/"));
+    Manifest manifest = new Manifest();
+    Manifest.Topic topic = manifest.addTopic("orders", topicId, 3, 1, Map.of());
+    for (int partition : partitions) {
+      topic.addPartition(partition, "/", 0, 1, 1);
+    }
+    manifests.put(id, manifest);
+  }
+
+  private RestorePlan plan(int before) throws BackupException {
+    return new RestorePlan(
+        snapshots, "shop/kafka", Instant.ofEpochSecond(before), each -> manifests.get(each.id()));
+  }
+
+  private Map<Integer, String> sources(int before) throws Exception {
+    Map<Integer, String> ids = new TreeMap<>();
+    plan(before).sources("orders").forEach((number, each) -> ids.put(number, each.snapshot.id()));
+    return ids;
+  }
+
+  private static void assertRefused(String expected, Executable action) {
+    String message = assertThrows(BackupException.class, action).getMessage();
+    assertTrue(message.contains(expected), message);
+  }
+}

@@ -1,0 +1,162 @@
+package io.github.kafkak3s.backup;
+
+import java.io.BufferedInputStream;
+import java.io.Closeable;
+import java.io.IOException;
+import java.io.InputStream;
+import java.io.OutputStream;
+import java.nio.ByteBuffer;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.Arrays;
+import java.util.zip.CRC32C;
+
+/**
+ * A cursor over the record batches of a segment file. It verifies each batch, and never decodes
+ * records. The layout is in the section "Record Batch" of Kafka's documentation.
+ */
+final class BatchReader implements Closeable {
+  // Positions of the header fields.
+  private static final int LENGTH = 8;
+  private static final int LEADER_EPOCH = 12;
+  private static final int MAGIC = 16;
+  private static final int CRC = 17;
+  private static final int ATTRIBUTES = 21;
+  private static final int LAST_OFFSET_DELTA = 23;
+  private static final int MAX_TIMESTAMP = 35;
+  private static final int PRODUCER_ID = 43;
+  private static final int RECORD_COUNT = 57;
+  private static final int HEADER_SIZE = 61;
+
+  // Bits of the attributes.
+  private static final int TRANSACTIONAL = 0x10;
+  private static final int CONTROL = 0x20;
+
+  /** The default of {@code socket.request.max.bytes}. A greater length is taken as damage. */
+  private static final int MAX_BATCH_SIZE = 100 << 20;
+
+  private final Path file;
+  private final long endOffset;
+  private final InputStream in;
+  private ByteBuffer batch = ByteBuffer.allocate(1 << 16);
+  private long nextOffset;
+  private int size;
+
+  /** Opens a segment. Data from the end offset on is never read, since it may be incomplete. */
+  BatchReader(Path file, long endOffset) throws IOException {
+    this.file = file;
+    this.endOffset = endOffset;
+    this.nextOffset = baseOffsetOf(file);
+    this.in = new BufferedInputStream(Files.newInputStream(file), 1 << 16);
+  }
+
+  /** Returns the offset in the name of a segment file. */
+  static long baseOffsetOf(Path segment) {
+    return Long.parseLong(segment.getFileName().toString().replace(".log", ""));
+  }
+
+  /** Moves to the next batch, and returns false if there is none. */
+  boolean next() throws IOException {
+    int read = nextOffset < endOffset ? in.readNBytes(batch.array(), 0, ATTRIBUTES) : 0;
+    if (read == 0) {
+      return false;
+    }
+    requireIntact(read == ATTRIBUTES);
+    if (batch.get(MAGIC) == 0 || batch.get(MAGIC) == 1) {
+      throw damaged("is damaged, or has the message format of Kafka before 0.11,");
+    }
+    size = LEADER_EPOCH + batch.getInt(LENGTH);
+    requireIntact(batch.get(MAGIC) == 2 && size >= HEADER_SIZE && size <= MAX_BATCH_SIZE);
+    if (size > batch.capacity()) {
+      batch = ByteBuffer.wrap(Arrays.copyOf(batch.array(), size));
+    }
+    requireIntact(in.readNBytes(batch.array(), ATTRIBUTES, size - ATTRIBUTES) == size - ATTRIBUTES);
+    requireIntact(batch.getInt(CRC) == checksum() && batch.getLong(0) >= nextOffset);
+    nextOffset = batch.getLong(0) + batch.getInt(LAST_OFFSET_DELTA) + 1;
+    requireIntact(nextOffset <= endOffset);
+    return true;
+  }
+
+  /** Returns the offset after the current batch, or the base offset before the first batch. */
+  long nextOffset() {
+    return nextOffset;
+  }
+
+  int size() {
+    return size;
+  }
+
+  long producerId() {
+    return batch.getLong(PRODUCER_ID);
+  }
+
+  long maxTimestamp() {
+    return batch.getLong(MAX_TIMESTAMP);
+  }
+
+  boolean isEmpty() {
+    return batch.getInt(RECORD_COUNT) == 0;
+  }
+
+  boolean isTransactional() {
+    return (batch.getShort(ATTRIBUTES) & TRANSACTIONAL) != 0;
+  }
+
+  boolean isControl() {
+    return (batch.getShort(ATTRIBUTES) & CONTROL) != 0;
+  }
+
+  /** Returns whether this control batch commits a transaction, as opposed to aborting it. */
+  boolean isCommitMarker() {
+    // The record's key follows five varints, and consists of a version and the type.
+    int position = HEADER_SIZE;
+    for (int varints = 0; varints < 5; position++) {
+      if (batch.get(position) >= 0) {
+        varints++;
+      }
+    }
+    return batch.getShort(position + Short.BYTES) == 1;
+  }
+
+  /** Turns the current batch into an empty batch with the same offsets, as compaction does. */
+  void removeRecords(long newMaxTimestamp) {
+    size = HEADER_SIZE;
+    batch.putInt(LENGTH, size - LEADER_EPOCH);
+    batch.putShort(ATTRIBUTES, (short) 0);
+    batch.putLong(MAX_TIMESTAMP, newMaxTimestamp);
+    batch.putInt(RECORD_COUNT, 0);
+  }
+
+  /** Writes the current batch with leader epoch 0, and without producer and transaction. */
+  void writeWithoutProducer(OutputStream out) throws IOException {
+    batch.putInt(LEADER_EPOCH, 0);
+    batch.putShort(ATTRIBUTES, (short) (batch.getShort(ATTRIBUTES) & ~TRANSACTIONAL));
+    // Sets the producer's id, epoch and sequence number to -1.
+    Arrays.fill(batch.array(), PRODUCER_ID, RECORD_COUNT, (byte) -1);
+    batch.putInt(CRC, checksum());
+    out.write(batch.array(), 0, size);
+  }
+
+  private int checksum() {
+    CRC32C crc = new CRC32C();
+    crc.update(batch.array(), ATTRIBUTES, size - ATTRIBUTES);
+    return (int) crc.getValue();
+  }
+
+  private void requireIntact(boolean condition) throws BackupException {
+    if (!condition) {
+      throw damaged("is damaged");
+    }
+  }
+
+  private BackupException damaged(String problem) {
+    return new BackupException("Segment " + file.getFileName() + " of partition "
+        + file.getParent().getFileName() + " " + problem + " near offset " + nextOffset
+        + ". Set restore.before to an earlier restore point, preferably that of another broker.");
+  }
+
+  @Override
+  public void close() throws IOException {
+    in.close();
+  }
+}

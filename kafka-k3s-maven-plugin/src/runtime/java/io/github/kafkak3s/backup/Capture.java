@@ -1,0 +1,195 @@
+package io.github.kafkak3s.backup;
+
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.TreeSet;
+import java.util.concurrent.ExecutionException;
+import org.apache.kafka.clients.admin.Admin;
+import org.apache.kafka.clients.admin.Config;
+import org.apache.kafka.clients.admin.ConfigEntry;
+import org.apache.kafka.clients.admin.ListConsumerGroupOffsetsSpec;
+import org.apache.kafka.clients.admin.OffsetSpec;
+import org.apache.kafka.clients.admin.TopicDescription;
+import org.apache.kafka.clients.consumer.OffsetAndMetadata;
+import org.apache.kafka.common.TopicPartition;
+import org.apache.kafka.common.TopicPartitionInfo;
+import org.apache.kafka.common.config.ConfigResource;
+
+/**
+ * Captures the partitions for which one broker is in sync, as hard links and a manifest.
+ *
+ * <p>The order matters: group offsets, then end offsets, then files. No group is then ahead of an
+ * end offset, and no end offset is ahead of the files.
+ */
+final class Capture {
+  /** The markers of a transaction reach its partitions shortly after the commit returns. */
+  private static final long MARKER_DELAY_MILLIS = 1_000;
+
+  private final Admin admin;
+  private final Settings settings;
+  private final List<Disk> disks;
+  private final Manifest manifest = new Manifest();
+  private final Set<String> tieredTopics = new TreeSet<>();
+  private final Set<String> laggingPartitions = new TreeSet<>();
+
+  Capture(Admin admin, Settings settings, List<Disk> disks) {
+    this.admin = admin;
+    this.settings = settings;
+    this.disks = disks;
+  }
+
+  /** Fills the link directory of each disk, and returns the manifest. */
+  Manifest run() throws IOException, ExecutionException, InterruptedException {
+    addTopics();
+    Map<String, Map<TopicPartition, OffsetAndMetadata>> groups = groupOffsets();
+    Thread.sleep(MARKER_DELAY_MILLIS);
+    Set<TopicPartition> partitions = inSyncPartitions();
+    Map<TopicPartition, Long> starts = offsets(admin, partitions, OffsetSpec.earliest());
+    Map<TopicPartition, Long> ends = offsets(admin, partitions, OffsetSpec.latest());
+    // A replica that is still in sync has every record below the end offsets.
+    partitions.retainAll(inSyncPartitions());
+    if (partitions.isEmpty() && !laggingPartitions.isEmpty()) {
+      throw new IOException("The broker is not in sync for any of its partitions.");
+    }
+    for (TopicPartition partition : partitions) {
+      Manifest.Partition saved = link(partition, starts.get(partition), ends.get(partition));
+      groups.forEach((group, offsets) -> {
+        if (offsets.get(partition) != null) {
+          saved.addGroupOffset(group, offsets.get(partition));
+        }
+      });
+    }
+    for (Disk disk : disks) {
+      Path file = Files.createDirectories(disk.links()).resolve(Manifest.FILE);
+      Files.writeString(file, manifest.format());
+    }
+    return manifest;
+  }
+
+  /** Returns the topics that were left out because part of their records is in remote storage. */
+  Set<String> tieredTopics() {
+    return tieredTopics;
+  }
+
+  /** Returns the partitions that were left out because the broker's replica is not in sync. */
+  Set<String> laggingPartitions() {
+    return laggingPartitions;
+  }
+
+  private void addTopics() throws ExecutionException, InterruptedException {
+    Set<String> names = new TreeSet<>(admin.listTopics().names().get());
+    names.removeIf(name -> name.equals(Ledger.TOPIC) || settings.isExcluded(name));
+    List<ConfigResource> resources = new ArrayList<>();
+    names.forEach(name -> resources.add(new ConfigResource(ConfigResource.Type.TOPIC, name)));
+    Map<String, TopicDescription> topics = describe(names);
+    Map<ConfigResource, Config> configs = admin.describeConfigs(resources).all().get();
+    for (ConfigResource resource : resources) {
+      TopicDescription topic = topics.get(resource.name());
+      Map<String, String> config = ownConfig(configs.get(resource));
+      if (Boolean.parseBoolean(config.get("remote.storage.enable"))) {
+        tieredTopics.add(topic.name());
+        continue;
+      }
+      // A partition that is being reassigned has additional replicas.
+      int replicas = topic.partitions().stream()
+          .mapToInt(partition -> partition.replicas().size())
+          .min()
+          .orElseThrow();
+      manifest.addTopic(
+          topic.name(), topic.topicId().toString(), topic.partitions().size(), replicas, config);
+    }
+  }
+
+  private static Map<String, String> ownConfig(Config config) {
+    Map<String, String> own = new TreeMap<>();
+    for (ConfigEntry entry : config.entries()) {
+      if (entry.source() == ConfigEntry.ConfigSource.DYNAMIC_TOPIC_CONFIG
+          && entry.value() != null
+          && !entry.name().endsWith(".throttled.replicas")) {
+        own.put(entry.name(), entry.value());
+      }
+    }
+    return own;
+  }
+
+  private Map<String, Map<TopicPartition, OffsetAndMetadata>> groupOffsets()
+      throws ExecutionException, InterruptedException {
+    Map<String, ListConsumerGroupOffsetsSpec> groups = new HashMap<>();
+    for (var group : admin.listConsumerGroups().all().get()) {
+      groups.put(group.groupId(), new ListConsumerGroupOffsetsSpec());
+    }
+    return groups.isEmpty()
+        ? Map.of()
+        : admin.listConsumerGroupOffsets(groups).all().get();
+  }
+
+  private Set<TopicPartition> inSyncPartitions()
+      throws IOException, ExecutionException, InterruptedException {
+    int broker = disks.get(0).brokerId();
+    Set<TopicPartition> inSync = new HashSet<>();
+    for (TopicDescription topic : describe(manifest.topicNames()).values()) {
+      for (TopicPartitionInfo info : topic.partitions()) {
+        TopicPartition partition = new TopicPartition(topic.name(), info.partition());
+        boolean hasLeader = info.leader() != null && !info.leader().isEmpty();
+        if (hasLeader && info.isr().stream().anyMatch(node -> node.id() == broker)) {
+          inSync.add(partition);
+        } else if (info.replicas().stream().anyMatch(node -> node.id() == broker)) {
+          laggingPartitions.add(partition.toString());
+        }
+      }
+    }
+    return inSync;
+  }
+
+  private Manifest.Partition link(TopicPartition partition, long start, long end)
+      throws IOException, InterruptedException {
+    Manifest.Topic topic = manifest.topic(partition.topic()).orElseThrow();
+    for (Disk disk : disks) {
+      Path directory = disk.logDirectory().resolve(partition.toString());
+      if (Disk.belongsToTopic(directory, topic.id())) {
+        Path parent = disk.links().resolve("topics").resolve(partition.topic());
+        Path links = parent.resolve(Integer.toString(partition.partition()));
+        SegmentLinks.create(directory, links);
+        List<Path> segments = Disk.list(links);
+        long bytes = 0;
+        for (Path segment : segments) {
+          bytes += Files.size(segment);
+        }
+        long first = BatchReader.baseOffsetOf(segments.get(0));
+        // Compaction may have dropped a record in favor of any newer one below the active segment.
+        long active = BatchReader.baseOffsetOf(segments.get(segments.size() - 1));
+        return topic.addPartition(
+            partition.partition(),
+            parent.toString(),
+            Math.max(start, first),
+            Math.max(end, active),
+            bytes);
+      }
+    }
+    throw new IOException("Partition " + partition + " was moved or deleted during the backup.");
+  }
+
+  private Map<String, TopicDescription> describe(Collection<String> topics)
+      throws ExecutionException, InterruptedException {
+    return admin.describeTopics(topics).allTopicNames().get();
+  }
+
+  static Map<TopicPartition, Long> offsets(
+      Admin admin, Collection<TopicPartition> partitions, OffsetSpec spec)
+      throws ExecutionException, InterruptedException {
+    Map<TopicPartition, OffsetSpec> request = new HashMap<>();
+    partitions.forEach(partition -> request.put(partition, spec));
+    Map<TopicPartition, Long> offsets = new HashMap<>();
+    admin.listOffsets(request).all().get().forEach((key, info) -> offsets.put(key, info.offset()));
+    return offsets;
+  }
+}

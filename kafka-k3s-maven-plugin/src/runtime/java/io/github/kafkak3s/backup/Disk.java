@@ -1,0 +1,92 @@
+package io.github.kafkak3s.backup;
+
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/**
+ * One volume of the broker. The work directory is on the volume, since hard links and renames
+ * cannot cross file systems, but outside the log directory, where Kafka rejects other directories.
+ */
+final class Disk {
+  /** The share of a volume that must stay free for the broker, which exits if its disk is full. */
+  private static final int RESERVED_PERCENT = 5;
+
+  private final Path volume;
+  private final Path logDirectory;
+
+  Disk(Path volume, Path logDirectory) {
+    this.volume = volume;
+    this.logDirectory = logDirectory;
+  }
+
+  /** Parses {@code <mount path>=<log directory>}. */
+  static Disk parse(String argument) {
+    String[] paths = argument.split("=", 2);
+    return new Disk(Path.of(paths[0]), Path.of(paths[1]));
+  }
+
+  Path logDirectory() {
+    return logDirectory;
+  }
+
+  Path workDirectory() {
+    return volume.resolve("kafka-k3s-backup");
+  }
+
+  /** Returns the directory of the hard links that restic reads. */
+  Path links() {
+    return workDirectory().resolve("links");
+  }
+
+  /** Returns the directory to which restic restores. */
+  Path downloads() {
+    return workDirectory().resolve("downloads");
+  }
+
+  int brokerId() throws IOException {
+    String meta = Files.readString(logDirectory.resolve("meta.properties"));
+    return (int) PropertyTree.parse(meta).number("node.id");
+  }
+
+  /** Returns the free bytes beyond the broker's reserve; negative if the reserve is in use. */
+  long spareBytes() {
+    return spareBytes(volume.toFile().getUsableSpace(), volume.toFile().getTotalSpace());
+  }
+
+  static long spareBytes(long usable, long total) {
+    return usable - total / 100 * RESERVED_PERCENT;
+  }
+
+  void requireReserve() throws BackupException {
+    if (spareBytes() < 0) {
+      throw new BackupException("Less than " + RESERVED_PERCENT + "% of the disk " + volume
+          + " is free. Stopped to keep the broker running. Free space or enlarge the disk.");
+    }
+  }
+
+  /** Returns whether Kafka uses a partition directory for the topic with the given id. */
+  static boolean belongsToTopic(Path partition, String topicId) throws IOException {
+    Path metadata = partition.resolve("partition.metadata");
+    return Files.exists(metadata) && Files.readString(metadata).contains(topicId);
+  }
+
+  /** Returns the entries of a directory, sorted by name. */
+  static List<Path> list(Path directory) throws IOException {
+    try (Stream<Path> files = Files.list(directory)) {
+      return files.sorted().collect(Collectors.toList());
+    }
+  }
+
+  static void deleteRecursively(Path path) throws IOException {
+    if (Files.isDirectory(path)) {
+      for (Path child : list(path)) {
+        deleteRecursively(child);
+      }
+    }
+    Files.deleteIfExists(path);
+  }
+}

@@ -1,0 +1,75 @@
+package io.github.kafkak3s.backup;
+
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.Comparator;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.TreeMap;
+import org.apache.kafka.common.TopicPartition;
+
+/** Downloads and rebuilds the partitions of one topic, outside the broker's log directories. */
+final class Download {
+  /** Rebuilding needs room for a second copy of one segment; this is their default size. */
+  private static final long SEGMENT_BYTES = 1L << 30;
+
+  private final RestoredTopic topic;
+  private final Map<TopicPartition, Disk> diskOf = new HashMap<>();
+  private final List<RebuiltLog> logs = new ArrayList<>();
+
+  /** Assigns each partition to the disk with the most room, and fails if one does not fit. */
+  Download(RestoredTopic topic, List<Disk> disks) throws BackupException {
+    this.topic = topic;
+    Map<Disk, Long> spare = new HashMap<>();
+    disks.forEach(disk -> spare.put(disk, disk.spareBytes()));
+    for (TopicPartition partition : topic.partitions()) {
+      Disk disk = disks.stream().max(Comparator.comparing(spare::get)).orElseThrow();
+      long bytes = topic.bytes(partition);
+      if (spare.get(disk) < bytes + Math.min(bytes, SEGMENT_BYTES)) {
+        long total = topic.partitions().stream().mapToLong(topic::bytes).sum();
+        throw new BackupException("The first broker has no room for the " + (total >> 20)
+            + " MiB of this topic. Free space or enlarge its disk.");
+      }
+      spare.merge(disk, -bytes, Long::sum);
+      diskOf.put(partition, disk);
+    }
+  }
+
+  void run(Restic restic) throws IOException, InterruptedException {
+    for (Disk disk : Set.copyOf(diskOf.values())) {
+      Map<String, List<Integer>> bySource = new TreeMap<>();
+      topic.sources().forEach((number, source) -> {
+        if (diskOf.get(new TopicPartition(topic.name(), number)).equals(disk)) {
+          String key = source.snapshot.id() + ":" + source.partition.parent();
+          bySource.computeIfAbsent(key, unused -> new ArrayList<>()).add(number);
+        }
+      });
+      for (Map.Entry<String, List<Integer>> source : bySource.entrySet()) {
+        restic.restore(source.getKey(), source.getValue(), disk.downloads().resolve("saved"));
+      }
+    }
+    for (TopicPartition partition : topic.partitions()) {
+      Path saved = disk(partition).downloads().resolve("saved/" + partition.partition());
+      logs.add(RebuiltLog.build(
+          Files.createDirectories(saved), topic.endOffset(partition), directory(partition)));
+    }
+  }
+
+  Collection<RebuiltLog> logs() {
+    return logs;
+  }
+
+  Disk disk(TopicPartition partition) {
+    return diskOf.get(partition);
+  }
+
+  /** Returns the rebuilt directory of a partition. */
+  Path directory(TopicPartition partition) {
+    return disk(partition).downloads().resolve("rebuilt/" + partition.partition());
+  }
+}

@@ -1,0 +1,159 @@
+package io.github.kafkak3s.backup;
+
+import static java.nio.file.StandardOpenOption.CREATE;
+import static java.nio.file.StandardOpenOption.WRITE;
+
+import java.io.IOException;
+import java.io.OutputStream;
+import java.io.PrintStream;
+import java.nio.channels.FileChannel;
+import java.nio.file.FileSystemException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.concurrent.CountDownLatch;
+import java.util.concurrent.ExecutionException;
+import java.util.concurrent.TimeUnit;
+import org.apache.kafka.clients.admin.Admin;
+import org.apache.kafka.common.KafkaException;
+
+/** The entry point. It serializes runs on one broker, and cleans up however a run ends. */
+public final class Main {
+  private static final int SUCCESS = 0;
+  private static final int RETRY = 1;
+  private static final int NEEDS_USER = 2;
+
+  /** Shorter than the pod's termination grace period. */
+  private static final int CLEANUP_SECONDS = 25;
+
+  private final String command;
+  private final boolean isBackup;
+  private final Settings settings;
+  private final String broker;
+  private final List<Disk> disks = new ArrayList<>();
+
+  private Main(Settings settings, String[] arguments) {
+    this.command = arguments[0];
+    this.isBackup = command.equals("backup");
+    this.settings = settings;
+    this.broker = arguments[2];
+    for (int i = 3; i < arguments.length; i++) {
+      disks.add(Disk.parse(arguments[i]));
+    }
+  }
+
+  /**
+   * Runs a command. Exits with 1 if a retry may succeed, and with 2 if the user has to act first.
+   *
+   * @param arguments {@code backup}, {@code restore} or {@code prune}; the directory with the
+   *     settings; except for {@code prune}, the broker's pod name and each of its disks as
+   *     {@code <mount path>=<log directory>}
+   */
+  public static void main(String[] arguments) {
+    // Kafka's client logs each connection attempt there.
+    System.setErr(new PrintStream(OutputStream.nullOutputStream()));
+    CountDownLatch finished = new CountDownLatch(1);
+    interruptOnShutdown(Thread.currentThread(), finished);
+    int exitCode = RETRY;
+    try {
+      exitCode = run(arguments);
+    } catch (IOException | InterruptedException e) {
+      System.out.println(describe(e));
+    } catch (RuntimeException e) {
+      e.printStackTrace(System.out);
+    } finally {
+      finished.countDown();
+    }
+    System.exit(exitCode);
+  }
+
+  private static void interruptOnShutdown(Thread worker, CountDownLatch finished) {
+    Runtime.getRuntime().addShutdownHook(new Thread(() -> {
+      worker.interrupt();
+      try {
+        if (!finished.await(CLEANUP_SECONDS, TimeUnit.SECONDS)) {
+          System.out.println("The cleanup did not finish. The next run repeats it.");
+        }
+      } catch (InterruptedException e) {
+        Thread.currentThread().interrupt();
+      }
+    }));
+  }
+
+  private static int run(String[] arguments) throws IOException, InterruptedException {
+    Settings settings = Settings.read(Path.of(arguments[1]));
+    if (!arguments[0].equals("prune")) {
+      return new Main(settings, arguments).runExclusively();
+    }
+    Restic restic = new Restic(settings, List.of());
+    System.out.println(
+        restic.repositoryExists() ? restic.pruneAndCheck() : "There is no repository yet.");
+    return SUCCESS;
+  }
+
+  private int runExclusively() throws IOException, InterruptedException {
+    Path work = Files.createDirectories(disks.get(0).workDirectory());
+    try (FileChannel lock = FileChannel.open(work.resolve(command + ".lock"), CREATE, WRITE)) {
+      if (lock.tryLock() == null) {
+        System.out.println("Waiting for another " + command + " Job of " + broker + " to end.");
+        lock.lock();
+      }
+      Report report =
+          new Report(work.resolve(command + ".report"), settings.restoreId(), System.out);
+      try {
+        cleanUp();
+        execute(report);
+        report.succeeded("The " + command + " is complete.");
+        return SUCCESS;
+      } catch (IOException | ExecutionException | InterruptedException | KafkaException e) {
+        Thread.interrupted(); // A pending interrupt would abort the writing of the report.
+        report.failed(describe(e));
+        return e instanceof BackupException ? NEEDS_USER : RETRY;
+      } finally {
+        cleanUp();
+      }
+    }
+  }
+
+  private void execute(Report report) throws IOException, ExecutionException, InterruptedException {
+    // This file outlives a killed container, but not its pod. The restarted container only removes
+    // the hard links: if it were killed again, they would stay until the next backup.
+    Path attempt = Path.of(System.getProperty("java.io.tmpdir"), "kafka-k3s-" + command);
+    if (isBackup && Files.exists(attempt)) {
+      throw new BackupException("The backup was killed, most likely for lack of memory. Increase"
+          + " backup.resources.limits.memory.");
+    }
+    report.running("Starting the " + command + " on " + broker + ".");
+    Admin admin = Admin.create(settings.client());
+    try {
+      if (isBackup) {
+        Files.createFile(attempt);
+        new Backup(admin, settings, broker, disks, report).run();
+      } else {
+        new Restore(admin, settings, disks, report).run();
+      }
+    } finally {
+      Files.deleteIfExists(attempt);
+      admin.close(Duration.ZERO);
+    }
+  }
+
+  private void cleanUp() throws IOException {
+    for (Disk disk : disks) {
+      Disk.deleteRecursively(isBackup ? disk.links() : disk.downloads());
+    }
+  }
+
+  private static String describe(Exception e) {
+    if (e instanceof InterruptedException) {
+      return "The pod was stopped before it finished.";
+    }
+    if (e instanceof ExecutionException || e instanceof KafkaException) {
+      return "A request to Kafka failed: " + (e.getCause() == null ? e : e.getCause());
+    }
+    // The message of a file system exception is often just a path.
+    return e instanceof FileSystemException ? e.toString() : String.valueOf(e.getMessage());
+  }
+}

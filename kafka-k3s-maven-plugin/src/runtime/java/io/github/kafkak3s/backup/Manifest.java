@@ -1,0 +1,147 @@
+package io.github.kafkak3s.backup;
+
+import java.io.IOException;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeMap;
+import org.apache.kafka.clients.consumer.OffsetAndMetadata;
+
+/**
+ * The table of contents of a snapshot. It lists every topic of the cluster, and the partitions
+ * whose segments are in this snapshot.
+ *
+ * <p>This is a stored format: later releases must read it. Increase {@link #FORMAT} for any change
+ * that an earlier release would misread.
+ */
+final class Manifest {
+  static final String FILE = "manifest.properties";
+
+  private static final String FORMAT = "1";
+
+  private final PropertyTree tree;
+
+  Manifest() {
+    this(new PropertyTree());
+    tree.put("format", FORMAT);
+  }
+
+  private Manifest(PropertyTree tree) {
+    this.tree = tree;
+  }
+
+  static Manifest parse(String text) throws IOException {
+    PropertyTree tree = PropertyTree.parse(text);
+    if (!tree.text("format").equals(FORMAT)) {
+      throw new BackupException("The backup has format version \"" + tree.text("format")
+          + "\", but this release reads version " + FORMAT + ". Upgrade the plugin and run"
+          + " mvn kafka-k3s:generate.");
+    }
+    return new Manifest(tree);
+  }
+
+  String format() throws IOException {
+    return tree.format();
+  }
+
+  Set<String> topicNames() {
+    return tree.child("topic").names();
+  }
+
+  Optional<Topic> topic(String name) {
+    PropertyTree topic = tree.child("topic").child(name);
+    return topic.has("id") ? Optional.of(new Topic(topic)) : Optional.empty();
+  }
+
+  Topic addTopic(String name, String id, int partitions, int replicas, Map<String, String> config) {
+    PropertyTree topic = tree.child("topic").child(name);
+    topic.put("id", id);
+    topic.put("partitions", partitions);
+    topic.put("replicas", replicas);
+    config.forEach(topic.child("config")::put);
+    return new Topic(topic);
+  }
+
+  /** A topic at the time of the backup. */
+  static final class Topic {
+    private final PropertyTree tree;
+
+    private Topic(PropertyTree tree) {
+      this.tree = tree;
+    }
+
+    /** Returns Kafka's topic id, which distinguishes a topic from an earlier one of its name. */
+    String id() {
+      return tree.text("id");
+    }
+
+    int partitionCount() {
+      return (int) tree.number("partitions");
+    }
+
+    int replicationFactor() {
+      return (int) tree.number("replicas");
+    }
+
+    /** Returns the config properties that were set on the topic itself. */
+    Map<String, String> config() {
+      return tree.child("config").toMap();
+    }
+
+    /** Returns a partition if its segments are in this snapshot. */
+    Optional<Partition> partition(int number) {
+      PropertyTree partition = tree.child(number);
+      return partition.has("end") ? Optional.of(new Partition(partition)) : Optional.empty();
+    }
+
+    Partition addPartition(int number, String parent, long start, long end, long bytes) {
+      PropertyTree partition = tree.child(number);
+      partition.put("parent", parent);
+      partition.put("start", start);
+      partition.put("end", end);
+      partition.put("bytes", bytes);
+      return new Partition(partition);
+    }
+  }
+
+  /** A partition whose segments are in the snapshot. */
+  static final class Partition {
+    private final PropertyTree tree;
+
+    private Partition(PropertyTree tree) {
+      this.tree = tree;
+    }
+
+    /** Returns the directory in the snapshot that has a subdirectory named by partition number. */
+    String parent() {
+      return tree.text("parent");
+    }
+
+    long startOffset() {
+      return tree.number("start");
+    }
+
+    /** Returns the offset at which the backup ends. The segments may continue beyond it. */
+    long endOffset() {
+      return tree.number("end");
+    }
+
+    long bytes() {
+      return tree.number("bytes");
+    }
+
+    /** Returns the committed offsets by consumer group, without leader epochs. */
+    Map<String, OffsetAndMetadata> groupOffsets() {
+      Map<String, OffsetAndMetadata> offsets = new TreeMap<>();
+      tree.child("group").toMap().forEach((group, value) -> {
+        String[] fields = value.split(" ", 2);
+        offsets.put(group, new OffsetAndMetadata(Long.parseLong(fields[0]), fields[1]));
+      });
+      return offsets;
+    }
+
+    void addGroupOffset(String group, OffsetAndMetadata offset) {
+      tree.child("group").put(group, offset.offset() + " " + offset.metadata());
+    }
+  }
+}

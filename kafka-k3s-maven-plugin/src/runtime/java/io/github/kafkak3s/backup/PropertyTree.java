@@ -1,0 +1,84 @@
+package io.github.kafkak3s.backup;
+
+import java.io.IOException;
+import java.io.StringReader;
+import java.io.StringWriter;
+import java.util.Map;
+import java.util.NavigableMap;
+import java.util.Properties;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.TreeSet;
+
+/** A view of a properties file whose keys are paths, such as {@code topic/orders/partitions}. */
+final class PropertyTree {
+  private final NavigableMap<String, String> entries;
+  private final String prefix;
+
+  PropertyTree() {
+    this(new TreeMap<>(), "");
+  }
+
+  private PropertyTree(NavigableMap<String, String> entries, String prefix) {
+    this.entries = entries;
+    this.prefix = prefix;
+  }
+
+  static PropertyTree parse(String text) throws IOException {
+    Properties properties = new Properties();
+    properties.load(new StringReader(text));
+    PropertyTree tree = new PropertyTree();
+    properties.stringPropertyNames().forEach(key -> tree.put(key, properties.getProperty(key)));
+    return tree;
+  }
+
+  /** Returns a view of the keys below a path segment. Changes write through. */
+  PropertyTree child(Object name) {
+    return new PropertyTree(entries, prefix + name + "/");
+  }
+
+  /** Returns the first path segment of each key, sorted. */
+  Set<String> names() {
+    Set<String> names = new TreeSet<>();
+    toMap().keySet().forEach(key -> names.add(key.split("/", 2)[0]));
+    return names;
+  }
+
+  boolean has(String key) {
+    return entries.containsKey(prefix + key);
+  }
+
+  /** Returns a value, or an empty string if the key is missing. */
+  String text(String key) {
+    return entries.getOrDefault(prefix + key, "");
+  }
+
+  long number(String key) {
+    return Long.parseLong(text(key));
+  }
+
+  void put(String key, Object value) {
+    entries.put(prefix + key, value.toString());
+  }
+
+  /** Returns a copy of the entries, with keys relative to this view. */
+  Map<String, String> toMap() {
+    Map<String, String> map = new TreeMap<>();
+    for (Map.Entry<String, String> entry : entries.tailMap(prefix).entrySet()) {
+      if (!entry.getKey().startsWith(prefix)) {
+        break;
+      }
+      map.put(entry.getKey().substring(prefix.length()), entry.getValue());
+    }
+    return map;
+  }
+
+  /** Returns the entries in the format of a properties file. */
+  String format() throws IOException {
+    Properties properties = new Properties();
+    properties.putAll(toMap());
+    StringWriter text = new StringWriter();
+    properties.store(text, null);
+    return text.toString();
+  }
+}

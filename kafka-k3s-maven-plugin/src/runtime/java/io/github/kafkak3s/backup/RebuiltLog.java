@@ -1,0 +1,93 @@
+package io.github.kafkak3s.backup;
+
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+
+/**
+ * A partition directory that is rebuilt from saved segments and depends on no cluster. It has the
+ * committed records at their original offsets. Transaction markers and uncommitted records become
+ * empty batches, since the transaction coordinator of the new topic knows nothing about them.
+ */
+final class RebuiltLog {
+  private long bytes;
+  private long firstSegmentBytes;
+  private long firstSegmentTimestamp = SegmentWriter.NO_TIMESTAMP;
+  private long maxTimestamp = SegmentWriter.NO_TIMESTAMP;
+
+  private RebuiltLog() {}
+
+  /**
+   * Verifies the saved segments, and rewrites them into a new directory. Each saved segment is
+   * deleted once it is rewritten, so the extra space is that of one segment.
+   */
+  static RebuiltLog build(Path saved, long endOffset, Path target) throws IOException {
+    List<Path> segments = Disk.list(saved);
+    Transactions transactions = new Transactions();
+    long reached = 0;
+    for (Path segment : segments) {
+      try (BatchReader batch = new BatchReader(segment, endOffset)) {
+        while (batch.next()) {
+          transactions.track(batch);
+        }
+        reached = batch.nextOffset();
+      }
+    }
+    if (reached < endOffset) {
+      throw new BackupException("The segments of partition " + saved.getFileName()
+          + " end at offset " + reached + " instead of " + endOffset
+          + ". Set restore.before to an earlier restore point.");
+    }
+    transactions.rewind();
+    Files.createDirectories(target);
+    RebuiltLog log = new RebuiltLog();
+    for (Path segment : segments) {
+      if (BatchReader.baseOffsetOf(segment) < endOffset) {
+        log.rewrite(segment, endOffset, transactions, target);
+      }
+      Files.delete(segment);
+    }
+    // Kafka appends to this empty segment, and never to a rebuilt one.
+    new SegmentWriter(target, endOffset).close();
+    // Format version 0, one entry: leader epoch 0 starts with the first segment.
+    long first = segments.isEmpty() ? 0 : BatchReader.baseOffsetOf(segments.get(0));
+    Files.writeString(target.resolve("leader-epoch-checkpoint"), "0\n1\n0 " + first + "\n");
+    return log;
+  }
+
+  private void rewrite(Path segment, long endOffset, Transactions transactions, Path target)
+      throws IOException {
+    try (BatchReader batch = new BatchReader(segment, endOffset);
+        SegmentWriter writer = new SegmentWriter(target, BatchReader.baseOffsetOf(segment))) {
+      while (batch.next()) {
+        if (transactions.track(batch)) {
+          maxTimestamp = Math.max(maxTimestamp, batch.maxTimestamp());
+        } else {
+          // A lookup by time would stop at an empty batch that is newer than all records before it.
+          batch.removeRecords(maxTimestamp);
+        }
+        writer.append(batch);
+      }
+      if (firstSegmentTimestamp == SegmentWriter.NO_TIMESTAMP) {
+        firstSegmentTimestamp = writer.maxTimestamp();
+        firstSegmentBytes += writer.size();
+      }
+      bytes += writer.size();
+    }
+  }
+
+  /** Returns the age in milliseconds by which retention judges the oldest segment with records. */
+  long firstSegmentAge(long nowMillis) {
+    return firstSegmentTimestamp < 0 ? 0 : nowMillis - firstSegmentTimestamp;
+  }
+
+  /** Returns the size that remains if retention deletes the oldest segment with records. */
+  long bytesAfterFirstSegment() {
+    return bytes - firstSegmentBytes;
+  }
+
+  long bytes() {
+    return bytes;
+  }
+}

@@ -1,0 +1,74 @@
+package io.github.kafkak3s.backup;
+
+import java.io.IOException;
+import java.io.PrintStream;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.StandardCopyOption;
+import java.time.Instant;
+import java.time.temporal.ChronoUnit;
+import java.util.List;
+import java.util.stream.Collectors;
+
+/**
+ * The log of a run, and a file on the broker's volume from which {@code status} reads the outcome.
+ * Finished pods are deleted soon, because they would block the deletion of the broker's PVC.
+ */
+final class Report {
+  private final Path file;
+  private final PrintStream out;
+  private final PropertyTree fields;
+  private String lastMessage = "";
+
+  /** Opens a report, which keeps the restore points of the previous run. */
+  Report(Path file, String restoreId, PrintStream out) throws IOException {
+    this.file = file;
+    this.out = out;
+    this.fields = PropertyTree.parse(Files.exists(file) ? Files.readString(file) : "");
+    fields.put("format", 1);
+    fields.put("restoreId", restoreId);
+  }
+
+  void log(String message) {
+    out.println(message.strip());
+  }
+
+  /** Sets the restore points of the whole cluster, newest first. */
+  void setRestorePoints(List<Instant> points) {
+    fields.put(
+        "restorePoints", points.stream().map(Instant::toString).collect(Collectors.joining(" ")));
+  }
+
+  void running(String message) {
+    update("running", message);
+  }
+
+  void waiting(String message) {
+    update("waiting", message);
+  }
+
+  void succeeded(String message) {
+    update("succeeded", message);
+  }
+
+  void failed(String message) {
+    update("failed", message);
+  }
+
+  private void update(String state, String message) {
+    if (message.equals(lastMessage)) {
+      return;
+    }
+    lastMessage = message;
+    log(message);
+    fields.put("state", state);
+    fields.put("message", message);
+    fields.put("time", Instant.now().truncatedTo(ChronoUnit.SECONDS));
+    try {
+      Path next = Files.writeString(Path.of(file + ".next"), fields.format());
+      Files.move(next, file, StandardCopyOption.ATOMIC_MOVE);
+    } catch (IOException e) {
+      log("Cannot write " + file + ": " + e.getMessage());
+    }
+  }
+}

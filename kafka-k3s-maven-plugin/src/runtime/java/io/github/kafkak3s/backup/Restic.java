@@ -1,0 +1,183 @@
+package io.github.kafkak3s.backup;
+
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.List;
+import java.util.concurrent.TimeUnit;
+
+/** Runs restic, which takes its password and the storage credentials from the environment. */
+final class Restic {
+  // Exit codes since restic 0.17.1.
+  private static final int NO_REPOSITORY = 10;
+  private static final int LOCKED = 11;
+  private static final int WRONG_PASSWORD = 12;
+
+  /** restic itself retries an unreachable repository for 15 minutes. */
+  private static final Duration CONNECT_TIMEOUT = Duration.ofMinutes(1);
+
+  /** The Job's deadline limits the duration of all other commands. */
+  private static final Duration NO_TIMEOUT = Duration.ofDays(365);
+
+  private static final int ERROR_LINES = 3;
+
+  private final Settings settings;
+  private final List<Disk> disks;
+
+  /** Creates a runner that stops restic when one of the given disks is nearly full. */
+  Restic(Settings settings, List<Disk> disks) {
+    this.settings = settings;
+    this.disks = disks;
+  }
+
+  /** Returns whether the repository exists. Fails if it is unreachable or the password is wrong. */
+  boolean repositoryExists() throws IOException, InterruptedException {
+    Result result = execute(List.of("cat", "config", "--no-lock"), CONNECT_TIMEOUT);
+    if (result.exitCode == NO_REPOSITORY) {
+      return false;
+    }
+    result.requireSuccess();
+    return true;
+  }
+
+  void createRepository() throws IOException, InterruptedException {
+    execute(List.of("init"), CONNECT_TIMEOUT).requireSuccess();
+  }
+
+  /** Saves directories as one snapshot, and returns restic's summary. */
+  String backup(String broker, List<Path> directories) throws IOException, InterruptedException {
+    // Creating a hard link changes the ctime, which would make restic read every file again.
+    List<String> arguments = new ArrayList<>(
+        List.of("backup", "--ignore-ctime", "--host", broker, "--tag", settings.clusterTag()));
+    directories.forEach(directory -> arguments.add(directory.toString()));
+    return runWithLock(arguments);
+  }
+
+  /** Returns the snapshots of all clusters in the repository, newest first. */
+  List<Snapshot> snapshots() throws IOException, InterruptedException {
+    return Snapshot.parseAll(run(List.of("snapshots", "--json", "--no-lock")));
+  }
+
+  Manifest manifest(Snapshot snapshot) throws IOException, InterruptedException {
+    return Manifest.parse(
+        run(List.of("dump", "--no-lock", snapshot.id(), snapshot.manifestPath())));
+  }
+
+  /**
+   * Downloads the segments of some partitions of one topic.
+   *
+   * @param source the snapshot id, a colon, and the parent of the partitions in that snapshot
+   */
+  void restore(String source, Collection<Integer> partitions, Path target)
+      throws IOException, InterruptedException {
+    List<String> arguments =
+        new ArrayList<>(List.of("restore", "--no-lock", source, "--target", target.toString()));
+    partitions.forEach(partition -> arguments.add("--include=/" + partition));
+    run(arguments);
+  }
+
+  /** Deletes this cluster's expired snapshots, and checks the structure of the repository. */
+  String pruneAndCheck() throws IOException, InterruptedException {
+    String keep = "--keep-within=" + settings.retention().toHours() + "h";
+    String tag = "--tag=" + settings.clusterTag();
+    return runWithLock(List.of("forget", "--quiet", "--prune", tag, "--group-by=tags", keep))
+        + runWithLock(List.of("check"));
+  }
+
+  private String runWithLock(List<String> arguments) throws IOException, InterruptedException {
+    Result result = execute(arguments, NO_TIMEOUT);
+    if (result.exitCode != LOCKED) {
+      return result.requireSuccess();
+    }
+    // This removes only stale locks, which a killed restic leaves behind.
+    run(List.of("unlock"));
+    List<String> waiting = new ArrayList<>(arguments);
+    waiting.add("--retry-lock=30m");
+    return run(waiting);
+  }
+
+  private String run(List<String> arguments) throws IOException, InterruptedException {
+    return execute(arguments, NO_TIMEOUT).requireSuccess();
+  }
+
+  private Result execute(List<String> arguments, Duration timeout)
+      throws IOException, InterruptedException {
+    List<String> command = new ArrayList<>(arguments);
+    command.addAll(0, List.of(settings.resticExecutable(), "--repo", settings.repository()));
+    Path output = Files.createTempFile("restic", ".out");
+    Path errors = Files.createTempFile("restic", ".err");
+    Process process = new ProcessBuilder(command)
+        .redirectOutput(output.toFile())
+        .redirectError(errors.toFile())
+        .start();
+    try {
+      process.getOutputStream().close();
+      Instant deadline = Instant.now().plus(timeout);
+      while (!process.waitFor(200, TimeUnit.MILLISECONDS)) {
+        for (Disk disk : disks) {
+          disk.requireReserve();
+        }
+        if (Instant.now().isAfter(deadline)) {
+          throw new IOException(unreachable() + tail(errors));
+        }
+      }
+      return new Result(
+          arguments.get(0), process.exitValue(), Files.readString(output), tail(errors));
+    } finally {
+      stop(process);
+      Files.delete(output);
+      Files.delete(errors);
+    }
+  }
+
+  /** Gives restic time to remove its lock from the repository. */
+  private static void stop(Process process) throws InterruptedException {
+    process.destroy();
+    if (!process.waitFor(5, TimeUnit.SECONDS)) {
+      process.destroyForcibly().waitFor();
+    }
+  }
+
+  private String unreachable() {
+    return "Cannot open the repository " + settings.repository() + ". Check backup.repository,"
+        + " the Secret in backup.secret, and the network. restic reports: ";
+  }
+
+  private static String tail(Path errors) throws IOException {
+    List<String> lines = List.of(Files.readString(errors).strip().split("\\R+"));
+    return String.join("\n", lines.subList(Math.max(0, lines.size() - ERROR_LINES), lines.size()));
+  }
+
+  private final class Result {
+    private final String command;
+    private final int exitCode;
+    private final String output;
+    private final String errors;
+
+    Result(String command, int exitCode, String output, String errors) {
+      this.command = command;
+      this.exitCode = exitCode;
+      this.output = output;
+      this.errors = errors;
+    }
+
+    /** Returns the standard output, or throws if restic failed. */
+    String requireSuccess() throws IOException {
+      if (exitCode == 0) {
+        return output;
+      }
+      if (exitCode == WRONG_PASSWORD) {
+        throw new BackupException("The password does not open the repository "
+            + settings.repository() + ". Delete the Secret with the backup password, and create it"
+            + " again from your copy of the original.");
+      }
+      boolean isOpening = command.equals("cat") || command.equals("init");
+      throw new IOException(
+          (isOpening ? unreachable() : "restic " + command + " failed: ") + errors);
+    }
+  }
+}

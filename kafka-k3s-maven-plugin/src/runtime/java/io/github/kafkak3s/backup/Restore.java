@@ -1,0 +1,286 @@
+package io.github.kafkak3s.backup;
+
+import java.io.IOException;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.TreeSet;
+import java.util.concurrent.ExecutionException;
+import org.apache.kafka.clients.admin.Admin;
+import org.apache.kafka.clients.admin.Config;
+import org.apache.kafka.clients.admin.TopicListing;
+import org.apache.kafka.common.Node;
+import org.apache.kafka.common.errors.GroupIdNotFoundException;
+import org.apache.kafka.common.errors.RetriableException;
+import org.apache.kafka.common.errors.UnknownMemberIdException;
+
+/**
+ * Restores topics into a running cluster, one at a time, through the disks of one broker. The
+ * ledger records each step, so an interrupted run resumes and a repeated run changes nothing.
+ */
+final class Restore {
+  // The values of a topic in the ledger, in order.
+  private static final String CREATING = "creating";
+  private static final String REPLICATING = "replicating";
+  private static final String DONE = "done";
+
+  private static final long POLL_MILLIS = 500;
+  private static final int MAX_ATTEMPTS = 60;
+
+  /** Requests to Kafka that are safe to repeat. */
+  private interface Step {
+    void run() throws ExecutionException, InterruptedException;
+  }
+
+  private final Admin admin;
+  private final Settings settings;
+  private final List<Disk> disks;
+  private final Report report;
+  private final Restic restic;
+  private Ledger ledger;
+  private Map<String, String> progress;
+
+  Restore(Admin admin, Settings settings, List<Disk> disks, Report report) {
+    this.admin = admin;
+    this.settings = settings;
+    this.disks = disks;
+    this.report = report;
+    this.restic = new Restic(settings, disks);
+  }
+
+  void run() throws IOException, ExecutionException, InterruptedException {
+    awaitBrokers();
+    ledger = Ledger.open(admin, settings);
+    progress = ledger.read();
+    if (DONE.equals(progress.get(ledger.restoreKey()))) {
+      report.log("This restore has already run. To repeat it, change restore.before.");
+      return;
+    }
+    Adoption.deleteOrphans(disks, admin.listTopics().names().get());
+    RestorePlan plan = plan();
+    Map<String, String> pending = new TreeMap<>(settings.topicsToRestore());
+    if (pending.isEmpty()) {
+      plan.topicNames().forEach(name -> pending.put(name, name));
+      pending.keySet().removeIf(settings::isDeclaredAbsent);
+    }
+    List<String> failures = new ArrayList<>();
+    while (!pending.isEmpty()) {
+      Set<String> blockingGroups = new TreeSet<>();
+      for (String savedName : List.copyOf(pending.keySet())) {
+        try {
+          RestoredTopic topic =
+              new RestoredTopic(savedName, pending.get(savedName), plan, settings);
+          if (restoreUnlessBlocked(topic, blockingGroups)) {
+            pending.remove(savedName);
+          }
+        } catch (BackupException e) {
+          failures.add("Topic " + savedName + " is not restored. " + e.getMessage());
+          pending.remove(savedName);
+        }
+      }
+      if (!pending.isEmpty()) {
+        waitForConsumers(pending.keySet(), blockingGroups);
+      }
+    }
+    if (!failures.isEmpty()) {
+      throw new BackupException(String.join("\n", failures));
+    }
+    ledger.write(Map.of(ledger.restoreKey(), DONE));
+  }
+
+  private RestorePlan plan() throws IOException, InterruptedException {
+    Instant before = settings.restoreBefore();
+    if (before.isAfter(Instant.now())) {
+      // A later attempt could select other snapshots, even those of the empty cluster.
+      throw new BackupException(
+          "restore.before is in the future: " + before + ". Set it to a past time, in UTC.");
+    }
+    if (!restic.repositoryExists()) {
+      throw new BackupException("There is no repository at " + settings.repository()
+          + ". Check the repository in kafka.yaml.");
+    }
+    return new RestorePlan(restic.snapshots(), settings.clusterTag(), before, restic::manifest);
+  }
+
+  /** Returns false, and adds to the blocking groups, if consumers of the topic are running. */
+  private boolean restoreUnlessBlocked(RestoredTopic topic, Set<String> blockingGroups)
+      throws IOException, ExecutionException, InterruptedException {
+    String key = ledger.restoreKey() + "/" + topic.name();
+    String state = progress.get(key);
+    if (DONE.equals(state)) {
+      return true;
+    }
+    TopicListing existing = admin.listTopics().namesToListings().get().get(topic.name());
+    if (existing != null && state == null) {
+      requireOriginal(existing, topic);
+      return true;
+    }
+    Adoption adoption = new Adoption(admin, topic, disks);
+    if (existing == null) {
+      Set<String> running = runningGroups(topic);
+      if (!running.isEmpty()) {
+        blockingGroups.addAll(running);
+        return false;
+      }
+      create(topic, adoption, key);
+    }
+    if (existing == null || CREATING.equals(state)) {
+      adoption.verify(settings.allowsPartialRestore());
+      retrying(adoption::restoreStartOffsets);
+      retrying(() -> commitGroupOffsets(topic));
+      ledger.write(Map.of(key, REPLICATING));
+    }
+    adoption.removeMarkers();
+    replicate(topic);
+    ledger.write(Map.of(key, DONE));
+    report.log("Restored topic " + topic.name() + " from " + String.join(", ", topic.snapshots())
+        + (topic.snapshots().size() > 1
+            ? ". These backups differ in time, so a transaction may be missing from a partition."
+            : "."));
+    return true;
+  }
+
+  /** A restore of all topics skips those that were never lost. Any other topic is in the way. */
+  private void requireOriginal(TopicListing existing, RestoredTopic topic) throws BackupException {
+    if (!settings.topicsToRestore().isEmpty()
+        || !existing.topicId().toString().equals(topic.saved().id())) {
+      throw new BackupException("A topic " + topic.name() + " exists, and a restore never"
+          + " overwrites a topic. Delete it first, or set another name in restore.topics with"
+          + " \"as\".");
+    }
+    report.log("Topic " + topic.name() + " still exists and is left unchanged.");
+  }
+
+  private void create(RestoredTopic topic, Adoption adoption, String key)
+      throws IOException, ExecutionException, InterruptedException {
+    if (topic.sources().size() < topic.partitions().size() && !settings.allowsPartialRestore()) {
+      throw new BackupException("Only the partitions " + topic.sources().keySet() + " of "
+          + topic.partitions().size() + " have a backup. To restore the others empty, set"
+          + " restore.allowPartial: true.");
+    }
+    Config config = adoption.validate();
+    for (Disk disk : disks) {
+      Disk.deleteRecursively(disk.downloads());
+    }
+    new ReplicaAssignment(admin, topic, awaitBrokers()).requireRoom();
+    Download download = new Download(topic, disks);
+    report.running("Downloading topic " + topic.name() + ".");
+    download.run(restic);
+    if (!settings.allowsPartialRestore()) {
+      RetentionCheck.run(
+          topic.name(),
+          download.logs(),
+          config,
+          topic.saved().config(),
+          System.currentTimeMillis());
+    }
+    awaitStoppedConsumers(topic);
+    if (admin.listTopics().names().get().contains(topic.name())) {
+      throw new BackupException("A client created the topic during the download. Stop that client,"
+          + " delete the topic, and run the restore again.");
+    }
+    ledger.write(Map.of(key, CREATING));
+    adoption.createTopic(download);
+  }
+
+  /** Other brokers reject requests about a new topic until its metadata has reached them. */
+  private static void retrying(Step step) throws ExecutionException, InterruptedException {
+    for (int attempt = 1; ; attempt++) {
+      try {
+        step.run();
+        return;
+      } catch (ExecutionException e) {
+        if (!(e.getCause() instanceof RetriableException) || attempt == MAX_ATTEMPTS) {
+          throw e;
+        }
+        Thread.sleep(POLL_MILLIS);
+      }
+    }
+  }
+
+  private void commitGroupOffsets(RestoredTopic topic)
+      throws ExecutionException, InterruptedException {
+    for (var group : topic.groupOffsets().entrySet()) {
+      while (true) {
+        try {
+          admin
+              .alterConsumerGroupOffsets(group.getKey(), group.getValue())
+              .all()
+              .get();
+          break;
+        } catch (ExecutionException e) {
+          if (!(e.getCause() instanceof UnknownMemberIdException)) {
+            throw e;
+          }
+          // A consumer has started since the last check.
+          waitForConsumers(Set.of(topic.name()), Set.of(group.getKey()));
+        }
+      }
+    }
+  }
+
+  private void replicate(RestoredTopic topic) throws ExecutionException, InterruptedException {
+    ReplicaAssignment assignment = new ReplicaAssignment(admin, topic, awaitBrokers());
+    assignment.start();
+    report.running("Replicating topic " + topic.name() + ".");
+    while (!assignment.isComplete()) {
+      Thread.sleep(POLL_MILLIS);
+    }
+  }
+
+  private void awaitStoppedConsumers(RestoredTopic topic)
+      throws ExecutionException, InterruptedException {
+    for (Set<String> groups = runningGroups(topic);
+        !groups.isEmpty();
+        groups = runningGroups(topic)) {
+      waitForConsumers(Set.of(topic.name()), groups);
+    }
+  }
+
+  /** A running consumer would keep its own position, which may be beyond the end of the backup. */
+  private Set<String> runningGroups(RestoredTopic topic)
+      throws ExecutionException, InterruptedException {
+    Set<String> running = new TreeSet<>();
+    var groups = admin.describeConsumerGroups(topic.groupOffsets().keySet()).describedGroups();
+    for (var group : groups.entrySet()) {
+      try {
+        if (!group.getValue().get().members().isEmpty()) {
+          running.add(group.getKey());
+        }
+      } catch (ExecutionException e) {
+        if (!(e.getCause() instanceof GroupIdNotFoundException)) {
+          throw e;
+        }
+      }
+    }
+    return running;
+  }
+
+  private void waitForConsumers(Set<String> topics, Set<String> groups)
+      throws InterruptedException {
+    report.waiting("Waiting to restore " + String.join(", ", topics)
+        + ". Stop the consumers of these groups: " + String.join(", ", groups) + ".");
+    Thread.sleep(4 * POLL_MILLIS);
+  }
+
+  private Collection<Node> awaitBrokers() throws ExecutionException, InterruptedException {
+    while (true) {
+      try {
+        Collection<Node> brokers = admin.describeCluster().nodes().get();
+        if (brokers.size() >= settings.brokerCount()) {
+          return brokers;
+        }
+      } catch (ExecutionException e) {
+        if (!(e.getCause() instanceof RetriableException)) {
+          throw e;
+        }
+      }
+      report.waiting("Waiting until all " + settings.brokerCount() + " brokers are running.");
+      Thread.sleep(POLL_MILLIS);
+    }
+  }
+}

@@ -1,0 +1,106 @@
+package io.github.kafkak3s.backup;
+
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.HashMap;
+import java.util.Map;
+import java.util.Optional;
+
+/** The fields {@code backup} and {@code restore} of kafka.yaml, as the bundle passes them. */
+final class Settings {
+  private final PropertyTree tree;
+  private final Map<String, String> client;
+
+  Settings(PropertyTree tree, Map<String, String> client) {
+    this.tree = tree;
+    this.client = client;
+  }
+
+  static Settings read(Path directory) throws IOException {
+    return new Settings(
+        PropertyTree.parse(Files.readString(directory.resolve("backup.properties"))),
+        PropertyTree.parse(Files.readString(directory.resolve("client.properties")))
+            .toMap());
+  }
+
+  /** Returns a copy of the config of a Kafka client with superuser rights. */
+  Map<String, Object> client() {
+    return new HashMap<>(client);
+  }
+
+  String resticExecutable() {
+    return tree.text("restic");
+  }
+
+  String repository() {
+    return tree.text("repository");
+  }
+
+  /** Returns the tag of the snapshots to write or to restore. Clusters may share a repository. */
+  String clusterTag() {
+    return tree.text("cluster");
+  }
+
+  /** Returns the pod of the only broker whose backup may create the repository. */
+  String firstBroker() {
+    return tree.text("firstBroker");
+  }
+
+  int brokerCount() {
+    return (int) tree.number("brokers");
+  }
+
+  Duration retention() {
+    return Duration.ofHours(tree.number("keepHours"));
+  }
+
+  /** Returns whether a topic matches an excluded name, or an excluded prefix that ends in *. */
+  boolean isExcluded(String topic) {
+    return tree.child("exclude").names().stream()
+        .anyMatch(pattern -> pattern.endsWith("*")
+            ? topic.startsWith(pattern.substring(0, pattern.length() - 1))
+            : topic.equals(pattern));
+  }
+
+  /** Returns the id under which the ledger records the progress of this restore. */
+  String restoreId() {
+    return tree.text("restore/id");
+  }
+
+  Instant restoreBefore() {
+    return Instant.parse(tree.text("restore/before"));
+  }
+
+  boolean allowsPartialRestore() {
+    return Boolean.parseBoolean(tree.text("restore/allowPartial"));
+  }
+
+  /** Returns the new name of each topic to restore, by its name in the backup; empty for all. */
+  Map<String, String> topicsToRestore() {
+    return tree.child("restore/topic").toMap();
+  }
+
+  boolean isDeclaredAbsent(String topic) {
+    return declared(topic).text("state").equals("absent");
+  }
+
+  /** Returns the config of a topic in kafka.yaml, if the topic is declared there. */
+  Optional<Map<String, String>> declaredConfig(String topic) {
+    return declared(topic).has("state")
+        ? Optional.of(declared(topic).child("config").toMap())
+        : Optional.empty();
+  }
+
+  Optional<Integer> declaredReplicationFactor(String topic) {
+    return declared(topic).has("replicas")
+        ? Optional.of((int) declared(topic).number("replicas"))
+        : Optional.empty();
+  }
+
+  private PropertyTree declared(String topic) {
+    return tree.child("declared").child(topic);
+  }
+}

@@ -1,0 +1,76 @@
+package io.github.kafkak3s.backup;
+
+import java.time.Instant;
+import java.time.OffsetDateTime;
+import java.time.temporal.ChronoUnit;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.List;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+
+/** A restic snapshot: one backup of one broker. */
+final class Snapshot {
+  private static final Pattern START = Pattern.compile("\\{\\s*(?=\"time\"\\s*:)");
+
+  private final String id;
+  private final Instant time;
+  private final String broker;
+  private final String clusterTag;
+  private final String path;
+
+  Snapshot(String id, Instant time, String broker, String clusterTag, String path) {
+    this.id = id;
+    this.time = time;
+    this.broker = broker;
+    this.clusterTag = clusterTag;
+    this.path = path;
+  }
+
+  /**
+   * Parses the output of {@code restic snapshots --json}, newest first. Kafka's client library has
+   * no JSON parser, and none of the values that a backup writes needs escaping.
+   */
+  static List<Snapshot> parseAll(String json) {
+    List<Snapshot> snapshots = new ArrayList<>();
+    START.splitAsStream(json).skip(1).forEach(object -> snapshots.add(parse(object)));
+    snapshots.sort(Comparator.comparing((Snapshot snapshot) -> snapshot.time).reversed());
+    return snapshots;
+  }
+
+  private static Snapshot parse(String object) {
+    return new Snapshot(
+        firstString(object, "id"),
+        OffsetDateTime.parse(firstString(object, "time")).toInstant(),
+        firstString(object, "hostname"),
+        firstString(object, "tags"),
+        firstString(object, "paths"));
+  }
+
+  private static String firstString(String object, String key) {
+    Matcher value = Pattern.compile("\"" + key + "\"\\s*:[\\s\\[]*\"([^\"]*)\"").matcher(object);
+    return value.find() ? value.group(1) : "";
+  }
+
+  String id() {
+    return id;
+  }
+
+  /** Returns the earliest value of {@code restore.before} that selects this snapshot. */
+  Instant restorePoint() {
+    return time.truncatedTo(ChronoUnit.SECONDS).plusSeconds(1);
+  }
+
+  String clusterTag() {
+    return clusterTag;
+  }
+
+  String manifestPath() {
+    return path + "/" + Manifest.FILE;
+  }
+
+  @Override
+  public String toString() {
+    return restorePoint() + " (" + broker + ")";
+  }
+}

@@ -1,0 +1,83 @@
+package io.github.kafkak3s.backup;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.stream.Collectors;
+
+/**
+ * Compares the output of {@link BackupWorkload} before a backup and after a restore.
+ *
+ * @param acknowledged the records that were acknowledged before the backup started
+ * @param equal those that were read at the same offset, with the same key and value
+ * @param superseded those that compaction has replaced by a newer record of their key
+ * @param aborted the records of aborted and open transactions before the backup
+ * @param abortedVisible the records of aborted and open transactions that were read
+ * @param positions the partitions in which the group had committed an offset
+ * @param equalPositions those in which the restored offset and its metadata are equal
+ */
+public record RestoreAudit(
+    long acknowledged,
+    long equal,
+    long superseded,
+    long aborted,
+    long abortedVisible,
+    long positions,
+    long equalPositions) {
+
+  /** Audits some topics, given the writer's output before the backup and the reader's output. */
+  public static RestoreAudit of(String written, String read, List<String> topics) {
+    // The writer may have been in the middle of its last line.
+    String complete = written.substring(0, written.lastIndexOf('\n') + 1);
+    Set<List<String>> acknowledged = lines(complete, "acked", topics);
+    Set<List<String>> records = lines(read, "read", topics);
+    Map<List<String>, Long> newestOffsets = new HashMap<>();
+    records.forEach(record -> newestOffsets.merge(key(record), offset(record), Math::max));
+    Set<List<String>> positions = lines(complete, "position", topics);
+    return new RestoreAudit(
+        acknowledged.size(),
+        acknowledged.stream().filter(records::contains).count(),
+        acknowledged.stream()
+            .filter(record -> record.get(0).equals(BackupWorkload.COMPACTED)
+                && !records.contains(record)
+                && newestOffsets.getOrDefault(key(record), -1L) > offset(record))
+            .count(),
+        lines(complete, "aborted", topics).size(),
+        records.stream().filter(record -> record.get(4).startsWith("aborted")).count(),
+        positions.size(),
+        lines(read, "position", topics).stream().filter(positions::contains).count());
+  }
+
+  /** Returns the fields of the lines of one kind: topic, partition, offset, and the rest. */
+  private static Set<List<String>> lines(String output, String kind, List<String> topics) {
+    return output
+        .lines()
+        .filter(line -> line.startsWith(kind + " "))
+        .map(line -> List.of(line.substring(kind.length() + 1).split(" ", -1)))
+        .filter(fields -> topics.contains(fields.get(0)))
+        .collect(Collectors.toSet());
+  }
+
+  private static List<String> key(List<String> record) {
+    return List.of(record.get(0), record.get(1), record.get(3));
+  }
+
+  private static long offset(List<String> record) {
+    return Long.parseLong(record.get(2));
+  }
+
+  public long lost() {
+    return acknowledged - equal - superseded;
+  }
+
+  public void assertNothingLost() {
+    assertTrue(equal > 0 && positions > 0, this::toString);
+    assertEquals(0, lost(), this::toString);
+    assertEquals(0, abortedVisible, this::toString);
+    assertEquals(positions, equalPositions, this::toString);
+  }
+}
