@@ -64,7 +64,8 @@ final class ClusterChanges {
 
   Changes compareAll(Admin admin) throws ExecutionException, InterruptedException, IOException {
     Changes changes = new Changes();
-    compareInheritedConfigs(admin, changes, growingTopics(admin)).compare(state.of("topic"));
+    List<Item> topics = new BackupGuard(state, client).withoutVanishedTopics(admin, changes);
+    compareInheritedConfigs(admin, changes, growingTopics(admin)).compare(topics);
     compareUsers(admin, changes);
     new FeatureChanges(admin, changes).compare(state.options("feature"));
     return changes;

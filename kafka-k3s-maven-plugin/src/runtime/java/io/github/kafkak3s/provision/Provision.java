@@ -136,6 +136,7 @@ public final class Provision {
     QuorumGrowth quorum = new QuorumGrowth(state.of("controller"), log);
     return apply(admin -> {
       quorum.awaitVoters(admin);
+      new BackupGuard(state, client).awaitRestore(admin, log);
       return cluster.compareAll(admin);
     });
   }

@@ -1,0 +1,104 @@
+package io.github.kafkak3s.provision;
+
+import io.github.kafkak3s.provision.DesiredState.Item;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Properties;
+import java.util.Set;
+import java.util.concurrent.ExecutionException;
+import java.util.stream.Collectors;
+import org.apache.kafka.clients.admin.Admin;
+import org.apache.kafka.clients.consumer.Consumer;
+import org.apache.kafka.clients.consumer.KafkaConsumer;
+import org.apache.kafka.clients.producer.KafkaProducer;
+import org.apache.kafka.clients.producer.Producer;
+import org.apache.kafka.clients.producer.ProducerRecord;
+import org.apache.kafka.common.TopicPartition;
+import org.apache.kafka.common.serialization.StringDeserializer;
+import org.apache.kafka.common.serialization.StringSerializer;
+
+/**
+ * Keeps the provisioner from creating an empty topic in place of one that can be restored. The
+ * class {@code Ledger} of {@code backup.jar} defines the topic that is read here.
+ */
+final class BackupGuard {
+  private static final TopicPartition LEDGER = new TopicPartition("__kafka_k3s_backup", 0);
+  private static final String TOPIC_KEY = "v1/topic/";
+  private static final String RESTORE_KEY = "v1/restore/";
+  private static final long POLL_MILLIS = 3_000;
+
+  private final DesiredState state;
+  private final Properties client;
+
+  BackupGuard(DesiredState state, Properties client) {
+    this.state = state;
+    this.client = client;
+  }
+
+  /** Waits until the restore in kafka.yaml, if there is one, is complete. */
+  void awaitRestore(Admin admin, Log log) throws ExecutionException, InterruptedException {
+    for (Item restore : state.of("restore")) {
+      while (!readLedger(admin).containsKey(RESTORE_KEY + restore.name())) {
+        log.once("waiting until the restore in kafka.yaml is complete");
+        Thread.sleep(POLL_MILLIS);
+      }
+    }
+  }
+
+  /** Returns the declared topics without those that have vanished, and reports the latter. */
+  List<Item> withoutVanishedTopics(Admin admin, Changes changes)
+      throws ExecutionException, InterruptedException {
+    List<Item> topics = state.of("topic");
+    if (state.of("backup").isEmpty()) {
+      return topics;
+    }
+    Map<String, String> ledger = readLedger(admin);
+    Set<String> existing = admin.listTopics().names().get();
+    List<Item> backedUp = topics.stream()
+        .filter(topic -> ledger.get(TOPIC_KEY + topic.name()) != null)
+        .collect(Collectors.toList());
+    for (Item topic : backedUp) {
+      Instant expiry = Instant.parse(ledger.get(TOPIC_KEY + topic.name()));
+      if (topic.isAbsent()) {
+        forget(topic.name());
+      } else if (!existing.contains(topic.name()) && expiry.isAfter(Instant.now())) {
+        topics.remove(topic);
+        changes.refuse("Topic " + topic.name() + " has vanished, and is not created empty because"
+            + " it has a backup. Restore it (mvn kafka-k3s:explain -Dpage=backup), or create it"
+            + " with kafka-topics to start empty.");
+      }
+    }
+    return topics;
+  }
+
+  /** Lets a topic that was deleted on purpose be declared again. */
+  private void forget(String topic) throws ExecutionException, InterruptedException {
+    try (Producer<String, String> producer =
+        new KafkaProducer<>(client, new StringSerializer(), new StringSerializer())) {
+      producer
+          .send(new ProducerRecord<>(LEDGER.topic(), 0, TOPIC_KEY + topic, null))
+          .get();
+    }
+  }
+
+  private Map<String, String> readLedger(Admin admin)
+      throws ExecutionException, InterruptedException {
+    Map<String, String> entries = new HashMap<>();
+    if (!admin.listTopics().names().get().contains(LEDGER.topic())) {
+      return entries;
+    }
+    try (Consumer<String, String> consumer =
+        new KafkaConsumer<>(client, new StringDeserializer(), new StringDeserializer())) {
+      consumer.assign(List.of(LEDGER));
+      consumer.seekToBeginning(List.of(LEDGER));
+      long end = consumer.endOffsets(List.of(LEDGER)).get(LEDGER);
+      while (consumer.position(LEDGER) < end) {
+        consumer.poll(Duration.ofSeconds(1)).forEach(each -> entries.put(each.key(), each.value()));
+      }
+    }
+    return entries;
+  }
+}
