@@ -22,6 +22,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.stream.IntStream;
 
 /** KK1002: reports references to objects or bootstrap servers that do not exist. */
 public final class DanglingReference implements LintRule {
@@ -91,6 +92,7 @@ public final class DanglingReference implements LintRule {
         BUILT_IN_OBJECTS.getOrDefault(reference.kind(), Set.of()).contains(reference.name())
             || reference.use() == Reference.Use.STORAGE_CLASS
                 && hasVolumes(bundle.set(), reference.name())
+            || reference.use() == Reference.Use.CLAIM && isClaimOfStatefulSet(bundle, reference)
             || bundle.context().secrets().contains(reference.name())
             || bundle.context().isGenerated() && isNamedInKafkaYaml(reference);
     boolean isSaidBefore =
@@ -171,6 +173,15 @@ public final class DanglingReference implements LintRule {
   private static boolean hasVolumes(ManifestSet set, String storageClass) {
     return PersistentVolume.of(set.objects()).stream()
         .anyMatch(volume -> volume.storageClass().equals(storageClass));
+  }
+
+  /** Returns whether a StatefulSet creates the referenced PVC for one of its pods. */
+  private static boolean isClaimOfStatefulSet(ManifestModel bundle, Reference reference) {
+    return bundle.workloads().stream()
+        .anyMatch(set -> set.claimTemplates().stream()
+            .flatMap(template -> IntStream.range(0, set.replicas())
+                .mapToObj(index -> template.textAt("metadata", "name") + "-" + set.podName(index)))
+            .anyMatch(reference.name()::equals));
   }
 
   /** Returns whether a reference comes from a kafka.yaml field that names a pre-existing object. */

@@ -112,7 +112,10 @@ public final class JobNotRerunnable implements LintRule {
   }
 
   private static void checkTtl(K8sObject job, Reporter reporter) {
-    if (job.node().at("spec", "ttlSecondsAfterFinished") != null) {
+    // A second run of the generated restore Job does nothing, and a kept pod would pin a PVC.
+    boolean isRestore =
+        job.node().at("spec", "template", "metadata", "labels", "kafka-k3s/backup") != null;
+    if (job.node().at("spec", "ttlSecondsAfterFinished") != null && !isRestore) {
       reporter
           .at(
               job.keyPlaceOf("spec", "ttlSecondsAfterFinished"),
