@@ -1,6 +1,7 @@
 package io.github.kafkak3s.compiler;
 
 import io.github.kafkak3s.compiler.cluster.Pool;
+import io.github.kafkak3s.compiler.spec.Field;
 import io.github.kafkak3s.compiler.spec.Fields;
 import io.github.kafkak3s.compiler.spec.KafkaFile;
 import io.github.kafkak3s.compiler.spec.KafkaSpec;
@@ -72,6 +73,13 @@ public record SourceMap(KafkaFile file) {
     if (value.pointer().startsWith("/metadata")) {
       return metadata(value);
     }
+    if (matchesPatchTarget(value.name(), file.name() + "-restore")
+        && isWritten(KafkaSpec.RESTORE)) {
+      return nearestWritten("spec", "restore");
+    }
+    if (belongsToBackup(value)) {
+      return nearestWritten("spec", "backup");
+    }
     if (value.pointer().startsWith(POD)) {
       Located<Object> passed =
           podFields(value).get(JsonPointer.tokens(value.pointer()).get(3));
@@ -113,6 +121,15 @@ public record SourceMap(KafkaFile file) {
     return belongsToExporter(value)
         ? file.spec().given(KafkaSpec.METRICS).map(Fields::podFields).orElse(Map.of())
         : PodSpecFields.ofProvision(file.spec());
+  }
+
+  private boolean belongsToBackup(Value value) {
+    return isWritten(KafkaSpec.BACKUP)
+        && (value.kind().equals("CronJob") || value.name().equals(file.name() + "-backup"));
+  }
+
+  private boolean isWritten(Field<KafkaSpec, ?> field) {
+    return file.spec().find(field).isPresent();
   }
 
   private boolean belongsToExporter(Value value) {

@@ -4,6 +4,7 @@ import io.github.kafkak3s.compiler.Compilation;
 import io.github.kafkak3s.compiler.SourceMap;
 import io.github.kafkak3s.compiler.cluster.Metrics;
 import io.github.kafkak3s.compiler.cluster.User;
+import io.github.kafkak3s.compiler.spec.BackupSpec;
 import io.github.kafkak3s.compiler.spec.GuaranteesSpec;
 import io.github.kafkak3s.compiler.spec.GuaranteesSpec.Failures;
 import io.github.kafkak3s.compiler.spec.KafkaFile;
@@ -74,6 +75,10 @@ final class LintContexts {
     if (spec.find(KafkaSpec.METRICS).isPresent()) {
       secrets.add(User.secretName(cluster, Metrics.USER));
     }
+    spec.given(KafkaSpec.BACKUP).ifPresent(backup -> {
+      secrets.add(BackupSpec.passwordSecret(cluster));
+      backup.given(BackupSpec.SECRET).ifPresent(secrets::add);
+    });
     return secrets;
   }
 

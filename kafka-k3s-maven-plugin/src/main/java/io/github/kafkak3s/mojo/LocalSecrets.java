@@ -47,7 +47,7 @@ record LocalSecrets(BuildModule module, Cluster cluster, Path path, CommittedAut
         source, Defaults.NEWEST, new OptionCatalogues(), new Findings(), new ArrayList<>());
   }
 
-  private static Path path(BuildModule module, Cluster cluster, File named) {
+  static Path path(BuildModule module, Cluster cluster, File named) {
     if (named == null) {
       return module.buildDirectory().resolve("secrets").resolve(cluster.directory());
     }

@@ -25,8 +25,8 @@ import org.apache.maven.plugins.annotations.Parameter;
  * broker certificate, and a password or certificate with a complete {@code client.properties} for
  * each user. Writes them as manifests that only you can read, and prints how to apply or seal them.
  * Never replaces a password or a key. With cert-manager, it copies the issuer's CA into the users'
- * Secrets, or writes a Certificate for each {@code mutual-tls} user. Does not require a Maven
- * project.
+ * Secrets, or writes a Certificate for each {@code mutual-tls} user. With {@code backup}, it
+ * creates the password of the repository. Does not require a Maven project.
  */
 @Mojo(name = "secrets", requiresProject = false, threadSafe = true)
 public final class SecretsMojo extends AbstractClusterMojo {
@@ -73,11 +73,15 @@ public final class SecretsMojo extends AbstractClusterMojo {
     for (Bundle bundle : compilation.get().bundles()) {
       Optional<LocalSecrets> files =
           LocalSecrets.of(step, compilation.get(), bundle, secretsDirectory);
-      if (files.isEmpty()) {
+      Optional<Cluster> withBackup = LocalSecrets.cluster(
+              compilation.get().files().get(bundle.directory()))
+          .filter(cluster -> cluster.backup().isPresent());
+      if (files.isEmpty() && withBackup.isEmpty()) {
         getLog().info(bundle.directory() + " needs no Secret: kafka.yaml has no tls");
-      } else {
-        write(files.get(), failures);
       }
+      files.ifPresent(each -> write(each, failures));
+      withBackup.ifPresent(cluster ->
+          new BackupPasswordStep(step.module(), cluster, secretsDirectory).run(failures));
     }
     if (!failures.isEmpty()) {
       throw new MojoFailureException(String.join("\n", failures));

@@ -110,6 +110,10 @@ public record Cluster(
         spec().value(KafkaSpec.NETWORK_POLICY).given(NetworkPolicySpec.CLIENTS));
   }
 
+  public Optional<Backup> backup() {
+    return spec().given(KafkaSpec.BACKUP).map(backup -> new Backup(file));
+  }
+
   public Optional<Metrics> metrics() {
     return spec().given(KafkaSpec.METRICS).map(Metrics::new);
   }

@@ -145,6 +145,7 @@ public final class ClusterResolver {
     if (spec.find(KafkaSpec.METRICS).isPresent()) {
       new MetricsResolver(findings).check(spec.get(KafkaSpec.METRICS), cluster.listeners());
     }
+    new BackupChecks(cluster, findings).check();
     noteBlockedUser(cluster);
     if (spec.value(KafkaSpec.NAMESPACE).value(KafkaSpec.NamespaceSpec.CREATE)
         && !cluster.createNamespace()) {

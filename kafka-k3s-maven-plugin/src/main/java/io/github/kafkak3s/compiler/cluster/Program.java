@@ -17,7 +17,12 @@ public enum Program {
   PROVISION(
       "provision",
       "is the provisioner. It applies the topics, users and ACLs of kafka.yaml to the cluster",
-      "through Kafka's Admin API.");
+      "through Kafka's Admin API."),
+
+  BACKUP(
+      "backup",
+      "runs in the backup and restore Jobs, on a broker's volumes. It links segment files for",
+      "restic, and rebuilds deleted topics from them.");
 
   /**
    * A jar, as it is written to a ConfigMap.

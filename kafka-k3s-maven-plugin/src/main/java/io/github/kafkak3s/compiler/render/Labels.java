@@ -27,6 +27,9 @@ public final class Labels {
   /** The label of the metrics exporter pod. */
   static final String EXPORTER = "kafka-k3s/exporter";
 
+  /** The label of the pods that back up, prune and restore. */
+  static final String BACKUP = "kafka-k3s/backup";
+
   private static final String CLUSTER = "kafka-k3s/cluster";
   private static final String POOL = "kafka-k3s/pool";
   private static final String NODE = "kafka-k3s/node";

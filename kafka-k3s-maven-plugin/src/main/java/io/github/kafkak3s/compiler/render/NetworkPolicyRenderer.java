@@ -19,8 +19,8 @@ import java.util.Optional;
 /**
  * Renders the NetworkPolicies. The Kafka policy opens the inter-broker and controller ports to
  * Kafka nodes, the client ports to clients, external listeners to everyone, the metrics port to
- * Prometheus, and the inter-broker port to the provisioner. A second policy opens the exporter to
- * Prometheus. Egress is not restricted.
+ * Prometheus, and the inter-broker port to the provisioner and the backup Jobs. A second policy
+ * opens the exporter to Prometheus. Egress is not restricted.
  */
 final class NetworkPolicyRenderer {
   private NetworkPolicyRenderer() {}
@@ -40,6 +40,11 @@ final class NetworkPolicyRenderer {
         ports.add(port(cluster.mostSecureListener(Listener.Purpose.CLIENTS).port()));
       }
       rules.add(new NetworkPolicyIngressRule(List.of(peer(provision)), ports));
+    }
+    if (cluster.backup().isPresent()) {
+      rules.add(new NetworkPolicyIngressRule(
+          List.of(peer(Labels.helperSelector(cluster, Labels.BACKUP))),
+          List.of(port(cluster.mostSecureListener(Listener.Purpose.BROKERS).port()))));
     }
     rules.add(new NetworkPolicyIngressRule(
         clients(cluster, nodes), ports(cluster, Listener.Purpose.CLIENTS)));

@@ -99,7 +99,7 @@ public final class PodTemplateRenderer {
     return spec;
   }
 
-  private static PodSecurityContext security(long user) {
+  static PodSecurityContext security(long user) {
     SeccompProfile seccomp = new SeccompProfile();
     seccomp.setType("RuntimeDefault");
     PodSecurityContext context = new PodSecurityContext();

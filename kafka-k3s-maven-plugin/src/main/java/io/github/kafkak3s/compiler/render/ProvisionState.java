@@ -58,6 +58,10 @@ public final class ProvisionState {
     if (cluster.isScaledUp()) {
       ScaleUpState.add(cluster, text);
     }
+    cluster.backup().ifPresent(backup -> {
+      text.append("backup enabled\n");
+      backup.restoreId().ifPresent(id -> text.append("restore ").append(id).append('\n'));
+    });
     for (Topic topic : cluster.topics()) {
       text.append("topic ").append(topic.name()).append(topic.isAbsent() ? " absent" : "");
       topic.partitions().ifPresent(count -> text.append(" partitions=").append(count));

@@ -100,6 +100,10 @@ public final class Renderer {
     if (cluster.needsProvisioner() && !compatibility.replaceProvisioner(this::addWithHashedName)) {
       addProvision();
     }
+    if (cluster.backup().isPresent()) {
+      new BackupRenderer(cluster, cluster.backup().get())
+          .render(this::add, this::addWithHashedName);
+    }
     if (cluster.hasAdmissionPolicy()) {
       add(cluster.name(), AdmissionPolicyRenderer.policy(cluster));
       add(cluster.name(), AdmissionPolicyRenderer.binding(cluster));

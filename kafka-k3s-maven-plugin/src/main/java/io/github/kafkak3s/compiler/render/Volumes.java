@@ -173,7 +173,7 @@ public final class Volumes {
         : List.of(readOnly(TLS, SecurityOptions.TLS_PATH));
   }
 
-  private static Volume certificate(Security security) {
+  static Volume certificate(Security security) {
     return volume(TLS, "secret", Map.of("secretName", security.secretName()));
   }
 
@@ -190,14 +190,14 @@ public final class Volumes {
   }
 
   /** Creates a volume with an untyped source, to avoid loading the source's model class. */
-  private static Volume volume(String name, String kind, Map<String, Object> source) {
+  static Volume volume(String name, String kind, Map<String, Object> source) {
     Volume volume = new Volume();
     volume.setName(name);
     volume.setAdditionalProperty(kind, source);
     return volume;
   }
 
-  private static VolumeMount readOnly(String name, String path) {
+  static VolumeMount readOnly(String name, String path) {
     VolumeMount mount = mount(name, path);
     mount.setReadOnly(true);
     return mount;
@@ -246,7 +246,7 @@ public final class Volumes {
     return claim;
   }
 
-  private static Volume scratch(String name, String limit) {
+  static Volume scratch(String name, String limit) {
     EmptyDirVolumeSource source = new EmptyDirVolumeSource();
     source.setSizeLimit(new Quantity(limit));
     Volume volume = new Volume();
@@ -255,7 +255,7 @@ public final class Volumes {
     return volume;
   }
 
-  private static VolumeMount mount(String name, String path) {
+  static VolumeMount mount(String name, String path) {
     VolumeMount mount = new VolumeMount();
     mount.setName(name);
     mount.setMountPath(path);

@@ -127,6 +127,16 @@ public final class KafkaSpec extends Fields<KafkaSpec> {
       "none",
       "The users to create and update in the running cluster, with their ACLs and quotas,"
           + " by name.");
+  public static final Field<KafkaSpec, BackupSpec> BACKUP = SHAPE.optional(
+      "backup",
+      Types.lazy(() -> BackupSpec.SHAPE),
+      "none",
+      "Scheduled backups of topics and consumer group offsets: see [backup.md](backup.md).");
+  public static final Field<KafkaSpec, RestoreSpec> RESTORE = SHAPE.optional(
+      "restore",
+      Types.lazy(() -> RestoreSpec.SHAPE),
+      "none",
+      "Restores missing topics from the repository of `backup`, once. Remove it afterwards.");
   public static final Field<KafkaSpec, NamespaceSpec> NAMESPACE = SHAPE.optional(
       "namespace",
       NamespaceSpec.SHAPE,

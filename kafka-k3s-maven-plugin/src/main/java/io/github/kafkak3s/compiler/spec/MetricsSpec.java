@@ -10,15 +10,17 @@ public final class MetricsSpec extends Fields<MetricsSpec> {
   private static final String SEGMENT = "[a-z0-9][-._a-z0-9]*";
   private static final String DIGEST = "@sha256:[0-9a-f]{64}";
 
+  /** An image with a tag or a digest. */
+  static final String IMAGE_PATTERN =
+      "%s(?::[0-9]+)?(?:/%s)*(?::[A-Za-z0-9_][-A-Za-z0-9_.]{0,127}(?:%s)?|%s)"
+          .formatted(SEGMENT, SEGMENT, DIGEST, DIGEST);
+
   static final RecordType<MetricsSpec> SHAPE =
       new RecordType<>("metrics for Prometheus", MetricsSpec::new);
 
   public static final Field<MetricsSpec, String> EXPORTER = SHAPE.optional(
       "exporter",
-      Types.text(
-          "an image with a tag or digest, or none",
-          "%s|%s(?::[0-9]+)?(?:/%s)*(?::[A-Za-z0-9_][-A-Za-z0-9_.]{0,127}(?:%s)?|%s)"
-              .formatted(NONE, SEGMENT, SEGMENT, DIGEST, DIGEST)),
+      Types.text("an image with a tag or digest, or none", NONE + "|" + IMAGE_PATTERN),
       IMAGE,
       IMAGE,
       "The exporter image: an OpenTelemetry Collector with the `kafkametrics` receiver,"

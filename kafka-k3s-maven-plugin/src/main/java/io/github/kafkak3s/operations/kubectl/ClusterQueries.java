@@ -53,6 +53,12 @@ public interface ClusterQueries {
    */
   QueryResult cpuStats(String pod, String container);
 
+  /** Returns the CronJobs of the namespace as a JSON list. */
+  QueryResult cronJobs();
+
+  /** Returns the report that a backup or restore has left in a file on a broker's volume. */
+  QueryResult backupReport(String pod, String file);
+
   /**
    * Describes the queried cluster, for example {@code context k3s}. Returns an empty string for
    * saved output.

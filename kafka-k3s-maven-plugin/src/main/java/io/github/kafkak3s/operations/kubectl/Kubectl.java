@@ -219,6 +219,16 @@ public final class Kubectl implements ClusterQueries {
   }
 
   @Override
+  public QueryResult cronJobs() {
+    return get("cronjobs");
+  }
+
+  @Override
+  public QueryResult backupReport(String pod, String file) {
+    return call(List.of("exec", pod, "-c", "kafka", "--", "cat", file));
+  }
+
+  @Override
   public Optional<Instant> time() {
     return Optional.of(Instant.now());
   }

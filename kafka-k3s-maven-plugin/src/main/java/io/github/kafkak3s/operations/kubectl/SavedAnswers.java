@@ -16,7 +16,8 @@ import java.util.stream.Stream;
  * Answers queries from kubectl output saved in a directory. The files are {@code objects.json},
  * {@code cluster.json}, {@code all-pods.json}, {@code certificates.json}, {@code issuance.json},
  * {@code certificate.pem}, {@code kube-dns.txt}, {@code quorum.txt}, {@code partitions.txt},
- * {@code options.txt}, {@code secrets.txt}, {@code cpu/<pod>.txt} and
+ * {@code options.txt}, {@code secrets.txt}, {@code cronjobs.json}, {@code <pod>.backup.report},
+ * {@code <pod>.restore.report}, {@code cpu/<pod>.txt} and
  * {@code logs/<pod>.<container>[.previous].txt}. Only {@code objects.json} is required.
  */
 public record SavedAnswers(Path directory) implements ClusterQueries {
@@ -93,6 +94,16 @@ public record SavedAnswers(Path directory) implements ClusterQueries {
   @Override
   public QueryResult cpuStats(String pod, String container) {
     return read("cpu/" + pod + ".txt");
+  }
+
+  @Override
+  public QueryResult cronJobs() {
+    return read("cronjobs.json");
+  }
+
+  @Override
+  public QueryResult backupReport(String pod, String file) {
+    return read(pod + "." + file.substring(file.lastIndexOf('/') + 1));
   }
 
   @Override

@@ -45,6 +45,8 @@ class EveryFieldTest {
       "spec.oauth",
       "spec.topics",
       "spec.users",
+      "spec.backup",
+      "spec.restore",
       "spec.namespace",
       "spec.networkPolicy");
 

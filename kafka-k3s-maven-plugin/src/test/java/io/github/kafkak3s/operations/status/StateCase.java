@@ -36,6 +36,8 @@ import java.util.stream.Collectors;
  *       a space replaces a single value
  *   <li>{@code quorum}, {@code partitions}, {@code options}: the output of Kafka's tools
  *   <li>{@code cpu}: the Linux CPU statistics of all pods
+ *   <li>{@code reports}: the reports of backups and restores, keyed like
+ *       {@code kafka-0.backup.report}
  *   <li>{@code elsewhere}: the pods and StatefulSets in other namespaces
  *   <li>{@code secrets}: the table of Secrets
  *   <li>{@code exec}: the error from {@code kubectl exec}
@@ -395,6 +397,17 @@ final class StateCase implements ClusterQueries {
   @Override
   public QueryResult cpuStats(String pod, String container) {
     return new QueryResult(text("cpu"), "");
+  }
+
+  @Override
+  public QueryResult cronJobs() {
+    return objects();
+  }
+
+  @Override
+  public QueryResult backupReport(String pod, String file) {
+    String name = pod + "." + file.substring(file.lastIndexOf('/') + 1);
+    return new QueryResult(at("reports") == null ? "" : at("reports").textAt(name), "");
   }
 
   @Override

@@ -1,0 +1,72 @@
+package io.github.kafkak3s.compiler.cluster;
+
+import io.github.kafkak3s.compiler.spec.BackupSpec;
+import io.github.kafkak3s.compiler.spec.KafkaFile;
+import io.github.kafkak3s.compiler.spec.KafkaSpec;
+import io.github.kafkak3s.compiler.spec.Located;
+import io.github.kafkak3s.compiler.spec.RestoreSpec;
+import io.github.kafkak3s.core.diagnostics.Checksum;
+import io.github.kafkak3s.core.kubernetes.Quantity;
+import java.util.Map;
+import java.util.Optional;
+import java.util.TreeMap;
+
+/** The backup settings of a cluster whose kafka.yaml has {@code backup}. */
+public record Backup(KafkaFile file) {
+  private static final int ID_LENGTH = 12;
+
+  public BackupSpec spec() {
+    return file.spec().value(KafkaSpec.BACKUP);
+  }
+
+  public Optional<RestoreSpec> restore() {
+    return file.spec().given(KafkaSpec.RESTORE);
+  }
+
+  /** Returns the tag of this cluster's snapshots. Existing backups depend on its format. */
+  public String clusterTag() {
+    return file.metadata().effectiveNamespace() + "/" + file.name()
+        + (file.environment().isEmpty() ? "" : "/" + file.environment());
+  }
+
+  /** Returns the tag of the snapshots to restore. */
+  public String sourceTag() {
+    return restore().flatMap(restore -> restore.given(RestoreSpec.FROM)).orElse(clusterTag());
+  }
+
+  /**
+   * Returns the id under which the cluster records the progress of the restore. It depends only on
+   * the selection, so a restore resumes after a correction such as a longer retention.
+   */
+  public Optional<String> restoreId() {
+    return restore()
+        .map(restore -> new Checksum()
+            .add(sourceTag() + " " + restore.before() + " " + restore.newNames())
+            .hex()
+            .substring(0, ID_LENGTH));
+  }
+
+  /** Returns the name of the CronJob that backs up the broker in the given pod. */
+  public static String cronJobName(String pod) {
+    return pod + "-backup";
+  }
+
+  public Map<String, String> requests() {
+    return merged(
+        Map.of("cpu", "100m", "memory", "256Mi"),
+        spec().value(BackupSpec.RESOURCES).value(BackupSpec.Resources.REQUESTS));
+  }
+
+  public Map<String, String> limits() {
+    return merged(
+        Map.of("memory", "1Gi"),
+        spec().value(BackupSpec.RESOURCES).value(BackupSpec.Resources.LIMITS));
+  }
+
+  private static Map<String, String> merged(
+      Map<String, String> defaults, Map<String, Located<Quantity>> written) {
+    Map<String, String> amounts = new TreeMap<>(defaults);
+    written.forEach((name, amount) -> amounts.put(name, amount.value().canonical()));
+    return amounts;
+  }
+}

@@ -1,0 +1,115 @@
+package io.github.kafkak3s.compiler.cluster;
+
+import static io.github.kafkak3s.core.diagnostics.InputRules.INVALID_NAME;
+import static io.github.kafkak3s.core.diagnostics.InputRules.MISSING_FIELD;
+import static io.github.kafkak3s.core.diagnostics.InputRules.PLAIN_SECRET;
+import static io.github.kafkak3s.core.diagnostics.InputRules.WRONG_TYPE;
+
+import io.github.kafkak3s.compiler.spec.BackupSpec;
+import io.github.kafkak3s.compiler.spec.KafkaSpec;
+import io.github.kafkak3s.compiler.spec.Located;
+import io.github.kafkak3s.core.diagnostics.Findings;
+import io.github.kafkak3s.core.kafka.Role;
+import io.github.kafkak3s.core.kubernetes.Quantity;
+
+/** Validates {@code backup} and {@code restore} against the rest of the cluster. */
+record BackupChecks(Cluster cluster, Findings findings) {
+  /** Kubernetes appends 11 characters to the name of a CronJob, and uses the result as a label. */
+  private static final int MAX_CRON_JOB_NAME = 52;
+
+  void check() {
+    if (cluster.backup().isPresent()) {
+      Backup backup = cluster.backup().get();
+      checkRepository(backup.spec().get(BackupSpec.REPOSITORY));
+      checkResources(backup);
+      cluster.pools().forEach(this::checkPool);
+      cluster.topics().forEach(topic -> checkTopic(topic, backup));
+    } else if (cluster.spec().find(KafkaSpec.RESTORE).isPresent()) {
+      findings.add(
+          MISSING_FIELD,
+          cluster.spec().get(KafkaSpec.RESTORE).place(),
+          "restore needs the repository in backup",
+          "add backup: {repository: …}, with every: never if this cluster only restores");
+    }
+  }
+
+  private void checkRepository(Located<String> repository) {
+    if (repository.value().matches("[a-z0-9]+:(?:[a-z]+://)?[^/]*@.*")) {
+      findings.add(
+          PLAIN_SECRET,
+          repository.place(),
+          "the repository URL contains credentials, which would be committed to Git",
+          "remove them from the URL, and put them into the Secret of backup.secret");
+    }
+  }
+
+  private void checkResources(Backup backup) {
+    backup.requests().forEach((name, request) -> {
+      String limit = backup.limits().getOrDefault(name, request);
+      if (Quantity.of(request).compareTo(Quantity.of(limit)) > 0) {
+        findings.add(
+            WRONG_TYPE,
+            backup.spec().get(BackupSpec.RESOURCES).place(),
+            "the %s request of the backup pods, %s, is above their limit, %s"
+                .formatted(name, request, limit),
+            "set both requests.%1$s and limits.%1$s".formatted(name));
+      }
+    });
+  }
+
+  private void checkPool(Pool pool) {
+    if (pool.name().matches("backup(-program)?|restore")) {
+      findings.add(
+          INVALID_NAME,
+          pool.spec().place(),
+          "the pool name \"%s\" is reserved in a cluster with backup".formatted(pool.name()),
+          "choose another name");
+    }
+    if (!pool.has(Role.BROKER)) {
+      return;
+    }
+    String name = Backup.cronJobName(pool.nodes().get(pool.nodes().size() - 1).podName());
+    if (name.length() > MAX_CRON_JOB_NAME) {
+      findings.add(
+          INVALID_NAME,
+          pool.spec().place(),
+          "the CronJob would be named \"%s\", %s characters; %s are allowed"
+              .formatted(name, name.length(), MAX_CRON_JOB_NAME),
+          "choose a shorter name; names are never truncated");
+    }
+    if (pool.storage().directory().equals(".")) {
+      findings.add(
+          WRONG_TYPE,
+          cluster.spec().get(KafkaSpec.BACKUP).place(),
+          ("backup needs a directory next to the log directory, but the pool %s has logDir: \".\":"
+                  + " Kafka would not start with that directory among its partitions")
+              .formatted(pool.name()),
+          "remove backup until these brokers are replaced by a pool without logDir");
+    }
+  }
+
+  private void checkTopic(Topic topic, Backup backup) {
+    if (TieredTopics.isTiered(topic.config())
+        && backup.spec().interval().isPresent()
+        && !backup.spec().excludes(topic.name())) {
+      findings.add(
+          WRONG_TYPE,
+          cluster.spec().value(KafkaSpec.TOPICS).get(topic.name()).place(),
+          "\"%s\" has tiered storage, so a backup of the disks would miss its older records"
+              .formatted(topic.name()),
+          "add it to backup.exclude");
+    }
+    if (topic.isAbsent()
+        && backup
+            .restore()
+            .filter(each -> each.newNames().containsValue(topic.name()))
+            .isPresent()) {
+      findings.add(
+          WRONG_TYPE,
+          cluster.spec().value(KafkaSpec.TOPICS).get(topic.name()).place(),
+          "\"%s\" has state: absent, so it would be deleted right after its restore"
+              .formatted(topic.name()),
+          "remove state: absent");
+    }
+  }
+}

@@ -1,0 +1,153 @@
+package io.github.kafkak3s.compiler.render;
+
+import io.fabric8.kubernetes.api.model.Container;
+import io.fabric8.kubernetes.api.model.PodSpec;
+import io.fabric8.kubernetes.api.model.Volume;
+import io.fabric8.kubernetes.api.model.VolumeMount;
+import io.github.kafkak3s.compiler.cluster.Backup;
+import io.github.kafkak3s.compiler.cluster.Cluster;
+import io.github.kafkak3s.compiler.cluster.ClusterNode;
+import io.github.kafkak3s.compiler.cluster.Pool;
+import io.github.kafkak3s.compiler.cluster.Program;
+import io.github.kafkak3s.compiler.cluster.SecurityOptions;
+import io.github.kafkak3s.compiler.cluster.Storage;
+import io.github.kafkak3s.compiler.spec.BackupSpec;
+import io.github.kafkak3s.compiler.spec.PodSpecFields;
+import io.github.kafkak3s.compiler.spec.PoolSpec;
+import io.github.kafkak3s.core.yaml.Json;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+
+/**
+ * Builds a pod that runs {@code backup.jar} in the Kafka image. An init container copies the restic
+ * binary from its own image, so that one process controls every step and always cleans up.
+ */
+final class BackupPod {
+  private static final String TOOLS = "/opt/kafka-k3s";
+  static final String RESTIC = TOOLS + "/restic";
+
+  /** The credentials are also mounted, for variables that name a file, such as RESTIC_CACERT. */
+  private static final String CREDENTIALS = "/etc/kafka-k3s-storage";
+
+  private final Cluster cluster;
+  private final Backup backup;
+  private final String command;
+  private final PodSpec pod;
+  private final List<String> arguments = new ArrayList<>();
+  private final List<Volume> volumes = new ArrayList<>();
+  private final List<VolumeMount> mounts = new ArrayList<>();
+
+  /**
+   * Starts a pod.
+   *
+   * @param command the first argument of the program, and the name of its container
+   * @param settings the name of a ConfigMap of {@link BackupSettings}
+   */
+  BackupPod(Cluster cluster, Backup backup, String command, String settings) {
+    this.cluster = cluster;
+    this.backup = backup;
+    this.command = command;
+    this.pod = PodTemplateRenderer.restricted(cluster);
+    arguments.addAll(List.of(command, MountPaths.CONFIG));
+    addReadOnly(Volumes.configMap("config", settings), MountPaths.CONFIG);
+    addReadOnly(
+        Volumes.configMap("program", ProgramRenderer.name(cluster, Program.BACKUP)),
+        MountPaths.PROGRAM);
+    addReadOnly(Volumes.scratch("tools", "128Mi"), TOOLS);
+    // restic keeps the index of the repository, and the data that it is uploading, here.
+    add(Volumes.scratch("tmp", "4Gi"), MountPaths.TMP);
+    backup
+        .spec()
+        .given(BackupSpec.SECRET)
+        .ifPresent(secret -> addReadOnly(
+            Volumes.volume("credentials", "secret", Map.of("secretName", secret)), CREDENTIALS));
+  }
+
+  /** Returns a pod that only accesses the repository. */
+  PodSpec withoutBroker() {
+    Placement.applyPodFields(PodSpecFields.ofProvision(cluster.spec()), pod);
+    return build();
+  }
+
+  /** Returns a pod that runs on the Kubernetes node of a broker, and shares its volumes. */
+  PodSpec nextTo(Pool pool, ClusterNode broker) {
+    pool.spec()
+        .given(PoolSpec.RUN_AS_USER)
+        .ifPresent(user -> pod.setSecurityContext(PodTemplateRenderer.security(user)));
+    pod.setAdditionalProperty(Placement.TOLERATIONS, Placement.tolerations(pool));
+    // This also keeps the pod from binding a new volume to a node before the broker is scheduled.
+    Map<String, Object> sameNode = Json.object(
+        "labelSelector",
+        Map.of("matchLabels", Map.of("statefulset.kubernetes.io/pod-name", broker.podName())),
+        "topologyKey",
+        "kubernetes.io/hostname");
+    pod.setAdditionalProperty(
+        "affinity",
+        Map.of(
+            "podAffinity",
+            Map.of("requiredDuringSchedulingIgnoredDuringExecution", List.of(sameNode))));
+    cluster
+        .security()
+        .ifPresent(
+            security -> addReadOnly(Volumes.certificate(security), SecurityOptions.TLS_PATH));
+    arguments.add(broker.podName());
+    List<String> claims = pool.storage().claimNames();
+    List<String> logDirectories = pool.storage().logDirectories(Integer.toString(broker.id()));
+    for (int disk = 0; disk < claims.size(); disk++) {
+      String claim = claims.get(disk);
+      Map<String, Object> source = Map.of("claimName", claim + "-" + broker.podName());
+      add(Volumes.volume(claim, "persistentVolumeClaim", source), Storage.mountPath(claim));
+      arguments.add(Storage.mountPath(claim) + "=" + logDirectories.get(disk));
+    }
+    return build();
+  }
+
+  private PodSpec build() {
+    Container restic =
+        Containers.restricted("restic", backup.spec().value(BackupSpec.IMAGE), cluster);
+    restic.setCommand(List.of("cp", "/usr/bin/restic", RESTIC));
+    restic.setVolumeMounts(List.of(Volumes.mount("tools", TOOLS)));
+    restic.setResources(Containers.resources(backup.requests(), backup.limits()));
+    pod.setInitContainers(List.of(restic));
+    pod.setContainers(List.of(program()));
+    pod.setVolumes(volumes);
+    return pod;
+  }
+
+  private Container program() {
+    Container container = Containers.ofImage(command, cluster);
+    container.setCommand(List.of(
+        Containers.ENV,
+        "LOG_DIR=" + MountPaths.TMP,
+        "KAFKA_HEAP_OPTS=-Xms32m -Xmx256m",
+        "KAFKA_JVM_PERFORMANCE_OPTS=-XX:+UseSerialGC -XX:TieredStopAtLevel=1",
+        "CLASSPATH=" + MountPaths.PROGRAM + "/" + Program.BACKUP.fileName(),
+        "RESTIC_CACHE_DIR=" + MountPaths.TMP + "/restic",
+        // The memory use of restic grows with the number of threads.
+        "GOMAXPROCS=2",
+        cluster.image().kind().tool("kafka-run-class"),
+        "io.github.kafkak3s.backup.Main"));
+    container.setArgs(arguments);
+    List<String> secrets = new ArrayList<>();
+    backup.spec().given(BackupSpec.SECRET).ifPresent(secrets::add);
+    secrets.add(BackupSpec.passwordSecret(cluster.name()));
+    container.setAdditionalProperty(
+        "envFrom",
+        secrets.stream().map(name -> Map.of("secretRef", Map.of("name", name))).toList());
+    container.setVolumeMounts(mounts);
+    container.setResources(Containers.resources(backup.requests(), backup.limits()));
+    container.setTerminationMessagePolicy("FallbackToLogsOnError");
+    return container;
+  }
+
+  private void add(Volume volume, String path) {
+    volumes.add(volume);
+    mounts.add(Volumes.mount(volume.getName(), path));
+  }
+
+  private void addReadOnly(Volume volume, String path) {
+    volumes.add(volume);
+    mounts.add(Volumes.readOnly(volume.getName(), path));
+  }
+}

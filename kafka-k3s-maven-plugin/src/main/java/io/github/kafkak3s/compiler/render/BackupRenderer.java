@@ -1,0 +1,172 @@
+package io.github.kafkak3s.compiler.render;
+
+import io.fabric8.kubernetes.api.model.HasMetadata;
+import io.fabric8.kubernetes.api.model.ObjectMeta;
+import io.fabric8.kubernetes.api.model.PodSpec;
+import io.github.kafkak3s.compiler.cluster.Backup;
+import io.github.kafkak3s.compiler.cluster.Cluster;
+import io.github.kafkak3s.compiler.cluster.ClusterNode;
+import io.github.kafkak3s.compiler.cluster.Pool;
+import io.github.kafkak3s.compiler.cluster.Program;
+import io.github.kafkak3s.compiler.spec.KafkaSpec;
+import io.github.kafkak3s.compiler.spec.MetricsSpec;
+import io.github.kafkak3s.core.yaml.Json;
+import java.time.Duration;
+import java.util.List;
+import java.util.Map;
+import java.util.function.Consumer;
+import java.util.function.Function;
+
+/**
+ * Renders a CronJob that backs up each broker, a CronJob that prunes the repository, the alert, and
+ * the Job that restores.
+ *
+ * <p>Jobs that mount a broker's PVC are deleted soon after they finish, because even a finished pod
+ * blocks the deletion of its PVC.
+ */
+record BackupRenderer(Cluster cluster, Backup backup) {
+  private static final int BACKUP_TTL_SECONDS = 60;
+  private static final int RESTORE_TTL_SECONDS = 300;
+
+  /** Bounds the time for which a stuck backup keeps deleted segments on the disk. */
+  private static final long DEADLINE_SECONDS = Duration.ofHours(12).toSeconds();
+
+  /** The exit code of the program if a retry would fail in the same way. */
+  private static final int NEEDS_USER = 2;
+
+  /**
+   * Renders all objects.
+   *
+   * @param add adds an object to the bundle
+   * @param addWithHashedName adds an object under a name that changes with its content, and returns
+   *     that name
+   */
+  void render(Consumer<HasMetadata> add, Function<HasMetadata, String> addWithHashedName) {
+    BackupSettings settings = new BackupSettings(cluster, backup);
+    add.accept(ProgramRenderer.render(cluster, Program.BACKUP));
+    if (backup.spec().interval().isPresent()) {
+      Duration interval = backup.spec().interval().get();
+      HasMetadata configMap = settings.forBackup();
+      String name = configMap.getMetadata().getName();
+      add.accept(configMap);
+      cluster.brokers().forEach(broker -> add.accept(backupCronJob(broker, interval, name)));
+      add.accept(pruneCronJob(name));
+      if (cluster
+          .metrics()
+          .filter(each -> each.spec().value(MetricsSpec.ALERTS))
+          .isPresent()) {
+        add.accept(alerts(interval));
+      }
+    }
+    if (backup.restore().isPresent() && !isStopped()) {
+      String name = addWithHashedName.apply(settings.forRestore(backup.restore().get()));
+      var unused = addWithHashedName.apply(restoreJob(name));
+    }
+  }
+
+  /** Brokers take turns, so that each finds most of its segments in the repository already. */
+  private HasMetadata backupCronJob(ClusterNode broker, Duration interval, String settings) {
+    long minutes = interval.toMinutes();
+    long offset =
+        minutes * cluster.brokers().indexOf(broker) / cluster.brokers().size();
+    String schedule = minutes < 60
+        ? "%s-59/%s * * * *".formatted(offset, minutes)
+        : "%s %s-23/%s * * *".formatted(offset % 60, offset / 60, minutes / 60);
+    PodSpec pod = new BackupPod(cluster, backup, "backup", settings).nextTo(poolOf(broker), broker);
+    // A restarted container removes the hard links of a killed one.
+    pod.setRestartPolicy("OnFailure");
+    Map<String, Object> job = job(pod, 2);
+    job.put("activeDeadlineSeconds", DEADLINE_SECONDS);
+    job.put("ttlSecondsAfterFinished", BACKUP_TTL_SECONDS);
+    HasMetadata cronJob = cronJob(Backup.cronJobName(broker.podName()), schedule, isStopped(), job);
+    cronJob.getMetadata().getAnnotations().put("kafka-k3s/backup-interval", interval.toString());
+    return cronJob;
+  }
+
+  /** During a restore, the first backups of a new cluster must not expire those it needs. */
+  private HasMetadata pruneCronJob(String settings) {
+    PodSpec pod = new BackupPod(cluster, backup, "prune", settings).withoutBroker();
+    pod.setRestartPolicy("Never");
+    Map<String, Object> job = job(pod, 1);
+    job.put("activeDeadlineSeconds", DEADLINE_SECONDS);
+    boolean isSuspended = isStopped() || backup.restore().isPresent();
+    return cronJob(cluster.name() + "-prune", "47 3 * * *", isSuspended, job);
+  }
+
+  private HasMetadata restoreJob(String settings) {
+    ClusterNode broker = cluster.brokers().get(0);
+    PodSpec pod =
+        new BackupPod(cluster, backup, "restore", settings).nextTo(poolOf(broker), broker);
+    pod.setRestartPolicy("Never");
+    Map<String, Object> ignoreEviction = Json.object(
+        "action",
+        "Ignore",
+        "onPodConditions",
+        List.of(Map.of("type", "DisruptionTarget", "status", "True")));
+    Map<String, Object> failAtOnce = Json.object(
+        "action",
+        "FailJob",
+        "onExitCodes",
+        Json.object("containerName", "restore", "operator", "In", "values", List.of(NEEDS_USER)));
+    Map<String, Object> job = job(pod, 6);
+    job.put("podFailurePolicy", Map.of("rules", List.of(ignoreEviction, failAtOnce)));
+    job.put("ttlSecondsAfterFinished", RESTORE_TTL_SECONDS);
+    ObjectMeta metadata = Labels.metadata(cluster, cluster.name() + "-restore");
+    metadata.getAnnotations().put("kafka-k3s/restore-id", backup.restoreId().orElseThrow());
+    return GenericObject.of("batch/v1", "Job", metadata, job);
+  }
+
+  private Map<String, Object> job(PodSpec pod, int retries) {
+    return Json.object(
+        "backoffLimit",
+        retries,
+        "template",
+        PodTemplateRenderer.template(Labels.ofHelper(cluster, Labels.BACKUP), Map.of(), pod));
+  }
+
+  private HasMetadata cronJob(
+      String name, String schedule, boolean isSuspended, Map<String, Object> job) {
+    Map<String, Object> spec = Json.object(
+        "schedule",
+        schedule,
+        "timeZone",
+        "Etc/UTC",
+        "suspend",
+        isSuspended,
+        "concurrencyPolicy",
+        "Forbid",
+        "successfulJobsHistoryLimit",
+        1,
+        "jobTemplate",
+        Map.of("spec", job));
+    return GenericObject.of("batch/v1", "CronJob", Labels.metadata(cluster, name), spec);
+  }
+
+  private HasMetadata alerts(Duration interval) {
+    List<String> cronJobs = cluster.brokers().stream()
+        .map(broker -> Backup.cronJobName(broker.podName()))
+        .toList();
+    String rules = MonitoringRenderer.fill(
+            MonitoringRenderer.resource("backup-alerts.yaml"), cluster)
+        .replace("@namespace@", cluster.namespace())
+        .replace("@backups@", String.join("|", cronJobs))
+        .replace("@prune@", cluster.name() + "-prune")
+        .replace("@seconds@", Long.toString(2 * interval.toSeconds()));
+    return GenericObject.ofOperator(
+        "monitoring.coreos.com/v1",
+        "PrometheusRule",
+        Labels.metadata(cluster, cluster.name() + "-backup"),
+        GenericObject.spec(rules));
+  }
+
+  private Pool poolOf(ClusterNode broker) {
+    return cluster.pools().stream()
+        .filter(pool -> pool.nodes().contains(broker))
+        .findFirst()
+        .orElseThrow();
+  }
+
+  private boolean isStopped() {
+    return cluster.spec().value(KafkaSpec.STOPPED);
+  }
+}

@@ -1,0 +1,61 @@
+package io.github.kafkak3s.compiler.render;
+
+import io.fabric8.kubernetes.api.model.ConfigMap;
+import io.github.kafkak3s.compiler.cluster.Backup;
+import io.github.kafkak3s.compiler.cluster.Cluster;
+import io.github.kafkak3s.compiler.cluster.Topic;
+import io.github.kafkak3s.compiler.spec.BackupSpec;
+import io.github.kafkak3s.compiler.spec.Located;
+import io.github.kafkak3s.compiler.spec.RestoreSpec;
+import io.github.kafkak3s.core.kafka.PropertiesText;
+import java.util.LinkedHashMap;
+import java.util.Map;
+
+/** Renders the input files of {@code backup.jar}. Its class {@code Settings} reads them. */
+record BackupSettings(Cluster cluster, Backup backup) {
+  ConfigMap forBackup() {
+    Map<String, String> settings = common(backup.clusterTag());
+    settings.put("firstBroker", cluster.brokers().get(0).podName());
+    settings.put("keepHours", Long.toString(backup.spec().retention().toHours()));
+    Located.values(backup.spec().value(BackupSpec.EXCLUDE))
+        .forEach(pattern -> settings.put("exclude/" + pattern, "true"));
+    return configMap(cluster.name() + "-backup", settings);
+  }
+
+  ConfigMap forRestore(RestoreSpec restore) {
+    Map<String, String> settings = common(backup.sourceTag());
+    settings.put("brokers", Integer.toString(cluster.brokers().size()));
+    settings.put("restore/id", backup.restoreId().orElseThrow());
+    settings.put("restore/before", restore.before().toString());
+    settings.put(
+        "restore/allowPartial", restore.value(RestoreSpec.ALLOW_PARTIAL).toString());
+    Map<String, String> newNames = restore.newNames();
+    newNames.forEach((name, newName) -> settings.put("restore/topic/" + name, newName));
+    for (Topic topic : cluster.topics()) {
+      if (newNames.isEmpty() || newNames.containsValue(topic.name())) {
+        String prefix = "declared/" + topic.name() + "/";
+        settings.put(prefix + "state", topic.isAbsent() ? "absent" : "present");
+        topic
+            .replicationFactor()
+            .ifPresent(count -> settings.put(prefix + "replicas", count.toString()));
+        topic.config().forEach((name, value) -> settings.put(prefix + "config/" + name, value));
+      }
+    }
+    return configMap(cluster.name() + "-restore", settings);
+  }
+
+  private Map<String, String> common(String clusterTag) {
+    Map<String, String> settings = new LinkedHashMap<>();
+    settings.put("restic", BackupPod.RESTIC);
+    settings.put("repository", backup.spec().value(BackupSpec.REPOSITORY));
+    settings.put("cluster", clusterTag);
+    return settings;
+  }
+
+  private ConfigMap configMap(String name, Map<String, String> settings) {
+    Map<String, String> files = new LinkedHashMap<>();
+    files.put("backup.properties", PropertiesText.write(settings));
+    files.put(ProvisionState.CLIENT_KEY, ProvisionState.client(cluster));
+    return ConfigMapRenderer.of(cluster, name, files);
+  }
+}

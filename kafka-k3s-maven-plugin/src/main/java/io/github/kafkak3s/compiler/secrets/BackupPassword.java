@@ -1,0 +1,37 @@
+package io.github.kafkak3s.compiler.secrets;
+
+import io.github.kafkak3s.compiler.cluster.Cluster;
+import io.github.kafkak3s.compiler.spec.BackupSpec;
+import io.github.kafkak3s.core.certificates.Passwords;
+import io.github.kafkak3s.core.certificates.PrivateDirectory;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.Map;
+import java.util.Optional;
+
+/** The Secret with the password of a cluster's restic repository, in its Secrets directory. */
+public record BackupPassword(Cluster cluster, Path directory) {
+  public String secretName() {
+    return BackupSpec.passwordSecret(cluster.name());
+  }
+
+  public String fileName() {
+    return secretName() + ".yaml";
+  }
+
+  public boolean exists() {
+    return Files.exists(directory.resolve(fileName()));
+  }
+
+  /**
+   * Writes a Secret with a random password. It is immutable, so that applying a second one cannot
+   * replace the only password that opens the repository.
+   */
+  public void create() throws IOException {
+    Map<String, String> data = Map.of("RESTIC_PASSWORD", Passwords.random());
+    String secret = SecretManifest.write(
+        cluster.namespace(), secretName(), cluster.name(), Optional.of("Opaque"), data);
+    PrivateDirectory.at(directory).create(fileName(), secret + "immutable: true\n");
+  }
+}

@@ -1,0 +1,105 @@
+package io.github.kafkak3s.compiler.spec;
+
+import io.github.kafkak3s.core.kubernetes.Quantity;
+import java.time.Duration;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+
+/** The {@code backup} section: scheduled backups to a restic repository. */
+public final class BackupSpec extends Fields<BackupSpec> {
+  private static final String NEVER = "never";
+  private static final String DEFAULT_IMAGE = "docker.io/restic/restic:0.18.1";
+
+  static final RecordType<BackupSpec> SHAPE = new RecordType<>("backups", BackupSpec::new);
+
+  public static final Field<BackupSpec, String> REPOSITORY = SHAPE.required(
+      "repository",
+      Types.text(
+          "a restic repository such as s3:https://s3.example.com/bucket/kafka",
+          "(?:s3|b2|azure|gs|swift|rest):[!-~]+"),
+      "The restic repository, which the first backup creates. Keep it outside the cluster's"
+          + " failure domain.");
+  public static final Field<BackupSpec, String> SECRET = SHAPE.optional(
+      "secret",
+      FieldTypes.DNS_NAME,
+      "none",
+      "A Secret with restic's environment variables for the storage, such as `AWS_ACCESS_KEY_ID`"
+          + " and `AWS_SECRET_ACCESS_KEY`.");
+  public static final Field<BackupSpec, String> EVERY = SHAPE.optional(
+      "every",
+      Types.oneOf("5m", "10m", "15m", "30m", "1h", "2h", "3h", "6h", "12h", "24h", NEVER),
+      "1h",
+      "1h",
+      "The interval between two backups of each broker. Use `never` for a cluster that only"
+          + " restores.");
+  public static final Field<BackupSpec, String> KEEP = SHAPE.optional(
+      "keep",
+      Types.text("a number of days such as 14d", "[1-9][0-9]{0,3}d"),
+      "14d",
+      "14d",
+      "How long backups are kept, counted back from the newest backup.");
+  public static final Field<BackupSpec, List<Located<String>>> EXCLUDE = SHAPE.optional(
+      "exclude",
+      Types.listOf(
+          Types.text("a topic name, or a prefix that ends with *", "[a-zA-Z0-9._-]{1,249}\\*?")),
+      List.of(),
+      "none",
+      "Topics that are not backed up. Topics with tiered storage must be listed here.");
+  public static final Field<BackupSpec, String> IMAGE = SHAPE.optional(
+      "image",
+      Types.text("an image with a tag or digest", MetricsSpec.IMAGE_PATTERN),
+      DEFAULT_IMAGE,
+      DEFAULT_IMAGE,
+      "An image with a statically linked restic 0.17.1 or later in `/usr/bin`, and with `cp`.");
+  public static final Field<BackupSpec, Resources> RESOURCES = SHAPE.optional(
+      "resources",
+      Resources.SHAPE,
+      "see below",
+      "CPU and memory of the pods that back up, prune and restore.");
+
+  private BackupSpec(Values values) {
+    super(values);
+  }
+
+  /** Returns the name of the Secret with the repository password. */
+  public static String passwordSecret(String cluster) {
+    return cluster + "-backup-password";
+  }
+
+  /** Returns the interval between backups; empty if none are scheduled. */
+  public Optional<Duration> interval() {
+    return Optional.of(value(EVERY))
+        .filter(every -> !every.equals(NEVER))
+        .map(every -> Duration.parse("PT" + every));
+  }
+
+  public Duration retention() {
+    return Duration.parse("P" + value(KEEP));
+  }
+
+  public boolean excludes(String topic) {
+    return Located.values(value(EXCLUDE)).stream()
+        .anyMatch(pattern -> pattern.endsWith("*")
+            ? topic.startsWith(pattern.substring(0, pattern.length() - 1))
+            : topic.equals(pattern));
+  }
+
+  /** The {@code backup.resources} section, as in Kubernetes. */
+  public static final class Resources extends Fields<Resources> {
+    private static final ValueType<Map<String, Located<Quantity>>> AMOUNTS =
+        Types.mapOf(Types.oneOf("cpu", "memory", "ephemeral-storage"), FieldTypes.QUANTITY);
+
+    private static final RecordType<Resources> SHAPE =
+        new RecordType<>("CPU and memory of the backup pods", Resources::new);
+
+    public static final Field<Resources, Map<String, Located<Quantity>>> REQUESTS = SHAPE.optional(
+        "requests", AMOUNTS, Map.of(), "cpu 100m; memory 256Mi", "Merged with the default by key.");
+    public static final Field<Resources, Map<String, Located<Quantity>>> LIMITS = SHAPE.optional(
+        "limits", AMOUNTS, Map.of(), "memory 1Gi", "Merged with the default by key.");
+
+    private Resources(Values values) {
+      super(values);
+    }
+  }
+}

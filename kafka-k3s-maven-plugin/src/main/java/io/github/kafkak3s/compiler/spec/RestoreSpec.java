@@ -1,0 +1,109 @@
+package io.github.kafkak3s.compiler.spec;
+
+import static io.github.kafkak3s.core.diagnostics.InputRules.INVALID_NAME;
+import static io.github.kafkak3s.core.diagnostics.InputRules.MISSING_FIELD;
+import static io.github.kafkak3s.core.diagnostics.InputRules.WRONG_TYPE;
+
+import io.github.kafkak3s.core.diagnostics.Findings;
+import java.time.Instant;
+import java.time.OffsetDateTime;
+import java.time.format.DateTimeParseException;
+import java.util.HashSet;
+import java.util.Map;
+import java.util.Set;
+import java.util.SortedMap;
+import java.util.TreeMap;
+
+/** The {@code restore} section: one restore from the repository of {@code backup}. */
+public final class RestoreSpec extends Fields<RestoreSpec> {
+  static final RecordType<RestoreSpec> SHAPE = new RecordType<>("a restore", RestoreSpec::new);
+
+  public static final Field<RestoreSpec, String> BEFORE = SHAPE.required(
+      "before",
+      Types.text(
+          "a time with a zone, such as 2026-12-24T09:00:00Z",
+          "[0-9]{4}-[0-9]{2}-[0-9]{2}T[0-9]{2}:[0-9]{2}(?::[0-9]{2})?(?:Z|[-+][0-9]{2}:[0-9]{2})"),
+      "The newest backups before this time are restored. Choose a time before the loss.");
+  public static final Field<RestoreSpec, Map<String, Located<Target>>> TOPICS = SHAPE.optional(
+      "topics",
+      Types.mapOf(TopicSpec.NAME, Target.SHAPE),
+      Map.of(),
+      "all topics of the backup",
+      "The topics to restore, by their names in the backup: `{orders: {}}`.");
+  public static final Field<RestoreSpec, String> FROM = SHAPE.optional(
+      "from",
+      Types.text(
+          "namespace/name or namespace/name/environment", "[-a-z0-9]+/[-a-z0-9]+(?:/[-a-z0-9]+)?"),
+      "this cluster",
+      "The cluster that wrote the backups.");
+  public static final Field<RestoreSpec, Boolean> ALLOW_PARTIAL = SHAPE.optional(
+      "allowPartial",
+      Types.bool(),
+      false,
+      "false",
+      "Whether to restore a topic even if its retention deletes some of the records at once, or if"
+          + " some of its partitions have no backup.");
+
+  private RestoreSpec(Values values) {
+    super(values);
+  }
+
+  public Instant before() {
+    return OffsetDateTime.parse(value(BEFORE)).toInstant();
+  }
+
+  /** Returns the new name of each listed topic, by its name in the backup. */
+  public SortedMap<String, String> newNames() {
+    SortedMap<String, String> names = new TreeMap<>();
+    value(TOPICS)
+        .forEach(
+            (name, target) -> names.put(name, target.value().given(Target.AS).orElse(name)));
+    return names;
+  }
+
+  @Override
+  void check(Findings findings) {
+    try {
+      OffsetDateTime.parse(value(BEFORE));
+    } catch (DateTimeParseException e) {
+      findings.add(
+          WRONG_TYPE,
+          get(BEFORE).place(),
+          value(BEFORE) + " is not a valid time",
+          "write year-month-day and a 24-hour time, as in 2026-12-24T09:00:00Z");
+    }
+    if (find(TOPICS).isPresent() && value(TOPICS).isEmpty()) {
+      findings.add(
+          MISSING_FIELD,
+          get(TOPICS).place(),
+          "restore.topics is empty",
+          "add a topic, or remove topics to restore all of them");
+    }
+    Set<String> taken = new HashSet<>();
+    newNames().forEach((name, newName) -> {
+      if (!taken.add(newName)) {
+        findings.add(
+            INVALID_NAME,
+            value(TOPICS).get(name).place(),
+            "two topics would be restored as \"%s\"".formatted(newName),
+            "give each topic its own name with as");
+      }
+    });
+  }
+
+  /** An entry of {@code restore.topics}. */
+  public static final class Target extends Fields<Target> {
+    private static final RecordType<Target> SHAPE =
+        new RecordType<>("a topic to restore", Target::new);
+
+    public static final Field<Target, String> AS = SHAPE.optional(
+        "as",
+        TopicSpec.NAME,
+        "the same name",
+        "The name of the restored topic. Consumer group offsets are not restored for a new name.");
+
+    private Target(Values values) {
+      super(values);
+    }
+  }
+}

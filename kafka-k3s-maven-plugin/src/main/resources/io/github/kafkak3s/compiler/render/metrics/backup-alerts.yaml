@@ -1,0 +1,31 @@
+# These alerts use the CronJob metrics of kube-state-metrics. A CronJob that has never succeeded counts from its creation.
+groups:
+  - name: kafka-backup
+    rules:
+      - alert: KafkaBackupOverdue
+        expr: >-
+          time() - max by (namespace, cronjob) (
+          kube_cronjob_status_last_successful_time{namespace="@namespace@", cronjob=~"@backups@"}
+          or kube_cronjob_created{namespace="@namespace@", cronjob=~"@backups@"}) > @seconds@
+        for: 15m
+        labels: {severity: critical}
+        annotations:
+          summary: "{{ $labels.cronjob }} of Kafka @cluster@ has not succeeded for {{ $value | humanizeDuration }}"
+          description: Newer records may be in no backup. mvn kafka-k3s:status shows the error and the restore points.
+      - alert: KafkaBackupNotMonitored
+        expr: absent(kube_cronjob_created{namespace="@namespace@", cronjob=~"@backups@"})
+        for: 1h
+        labels: {severity: warning}
+        annotations:
+          summary: "Prometheus has no metrics about the backups of Kafka @cluster@"
+          description: The backup CronJobs were deleted, or Prometheus does not scrape kube-state-metrics.
+      - alert: KafkaBackupNotPruned
+        expr: >-
+          time() - max by (namespace, cronjob) (
+          kube_cronjob_status_last_successful_time{namespace="@namespace@", cronjob="@prune@"}
+          or kube_cronjob_created{namespace="@namespace@", cronjob="@prune@"}) > 259200
+        for: 15m
+        labels: {severity: warning}
+        annotations:
+          summary: "The backup repository of Kafka @cluster@ has not been pruned and checked for three days"
+          description: Read the log of the last Job of @prune@. The CronJob is suspended while kafka.yaml has restore.
