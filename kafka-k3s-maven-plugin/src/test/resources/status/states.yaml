@@ -934,14 +934,14 @@ quorum: |
   Caused by: org.apache.kafka.common.errors.InvalidConfigurationException: No matching PRIVATE KEY entries in PEM file
 ---
 state: tools that do not respond in time
-exec: kubectl exec did not respond within 50 s
+exec: timeout
 ---
 state: Kafka that does not respond in time
 quorum: "org.apache.kafka.common.errors.TimeoutException: Timed out waiting for a node assignment. Call: describeMetadataQuorum\n"
 partitions: "Error while executing topic command : Timed out waiting for a node assignment. Call: listTopics\norg.apache.kafka.common.errors.TimeoutException: Timed out\n"
 ---
 state: Kafka that does not respond on a busy node
-exec: kubectl exec did not respond within 50 s
+exec: timeout
 cpu: |
   2
   28.07 25.10 18.20 5/812 4021
@@ -996,11 +996,11 @@ events:
 state: broker on a busy node that also ran out of memory
 at: [kafka-1]
 kafka: {ready: true, restartCount: 2, state: {running: {startedAt: "2026-12-20T18:30:00Z"}}, lastState: {terminated: {exitCode: 137, reason: OOMKilled, finishedAt: "2026-12-20T18:29:00Z"}}}
-exec: kubectl exec did not respond within 50 s
+exec: timeout
 cpu: "2\n28.07 25.10 18.20 5/812 4021\n"
 ---
 state: CPU limit that stops Kafka
-exec: kubectl exec did not respond within 50 s
+exec: timeout
 cpu: |
   4
   1.07 1.10 1.20 5/812 4021
@@ -1537,7 +1537,7 @@ state: full disk while the nodes are busy
 at: [kafka-1]
 kafka: {restartCount: 4, state: {waiting: {reason: CrashLoopBackOff}}, lastState: {terminated: {exitCode: 1, reason: Error, finishedAt: "2026-12-20T18:44:05Z"}}}
 log: "java.io.IOException: No space left on device"
-exec: kubectl exec did not respond within 45 s
+exec: timeout
 cpu: "2\n28.07 25.10 18.20 5/812 4021\n"
 ---
 state: Secret without its key
@@ -1640,7 +1640,7 @@ pem: |
 state: client that is not authorized while requests time out on busy nodes
 bundle: secured
 at: [orders-0]
-exec: kubectl exec did not respond within 45 s
+exec: timeout
 cpu: "2\n112.00 100.99 79.52 5/812 4021\n"
 log: |
   [2026-12-20 18:44:34,444] INFO [RaftManager id=0] Disconnecting from node 2 due to request timeout. (org.apache.kafka.clients.NetworkClient)
@@ -1721,7 +1721,7 @@ bundle: secured
 quorum: "org.apache.kafka.common.errors.InvalidConfigurationException: Invalid PEM keystore configs, because of CertificateException: Could not parse certificate\n"
 ---
 state: deleted claim while Kafka does not answer
-exec: kubectl exec did not respond within 45 s
+exec: timeout
 changes: {PersistentVolumeClaim/data-kafka-1: {metadata: {deletionTimestamp: "2026-12-20T18:40:00Z"}}}
 ---
 state: missing storage class under the admission policy
@@ -1733,3 +1733,237 @@ changes:
 state: deleted claim with the only replica of a partition
 partitions: "\tTopic: scratch\tPartition: 0\tLeader: 1\tReplicas: 1\tIsr: 1\n"
 changes: {PersistentVolumeClaim/data-kafka-1: {metadata: {deletionTimestamp: "2026-12-20T18:40:00Z"}}}
+---
+state: declared topic as Kafka normalizes it
+bundle: one-topic
+partitions: |
+  Topic: notes PartitionCount: 2 Configs: min.insync.replicas=1,cleanup.policy=compact,delete,min.cleanable.dirty.ratio=0.5
+  Topic: notes Partition: 0 Leader: 0 Replicas: 0,1 Isr: 0,1
+  Topic: notes Partition: 1 Leader: 1 Replicas: 1,2 Isr: 1,2
+---
+state: declared topic deleted by hand
+bundle: one-topic
+partitions: |
+  Topic: t Configs:
+  Topic: t Partition: 0 Leader: 0 Replicas: 0,1,2 Isr: 0,1,2
+---
+state: only topic deleted by hand
+bundle: one-topic
+partitions: The cluster has no topics.
+---
+state: topics that Kafka has not listed
+bundle: one-topic
+partitions: ""
+---
+state: declared topic that the provisioner has yet to create
+bundle: one-topic
+partitions: |
+  Topic: t Configs:
+  Topic: t Partition: 0 Leader: 0 Replicas: 0,1,2 Isr: 0,1,2
+changes: {Deployment/*: {status: {readyReplicas: 0}}}
+---
+state: deleted topic that a client created again
+bundle: one-topic
+partitions: |
+  Topic: notes PartitionCount: 2 Configs: 
+  Topic: notes Partition: 0 Leader: 0 Replicas: 0,1 Isr: 0,1
+---
+state: partitions added by hand
+bundle: one-topic
+partitions: |
+  Topic: notes PartitionCount: 2 Configs: min.insync.replicas=1,cleanup.policy=compact,delete,min.cleanable.dirty.ratio=0.5
+  Topic: notes Partition: 0 Leader: 0 Replicas: 0,1 Isr: 0,1
+  Topic: notes Partition: 1 Leader: 1 Replicas: 1,2 Isr: 1,2
+  Topic: notes Partition: 2 Leader: 0 Replicas: 0,1 Isr: 0,1
+---
+state: replicas added by hand
+bundle: one-topic
+partitions: |
+  Topic: notes PartitionCount: 2 Configs: min.insync.replicas=1,cleanup.policy=compact,delete,min.cleanable.dirty.ratio=0.5
+  Topic: notes Partition: 0 Leader: 0 Replicas: 0,1 Isr: 0,1
+  Topic: notes Partition: 1 Leader: 1 Replicas: 1,2,0 Isr: 1,2,0
+---
+state: replicas removed by hand
+bundle: one-topic
+partitions: |
+  Topic: notes PartitionCount: 2 Configs: min.insync.replicas=1,cleanup.policy=compact,delete,min.cleanable.dirty.ratio=0.5
+  Topic: notes Partition: 0 Leader: 0 Replicas: 0,1 Isr: 0,1
+  Topic: notes Partition: 1 Leader: 1 Replicas: 1 Isr: 1
+changes: {Pod/*: {status: {conditions: [{type: Ready, status: "True", lastTransitionTime: "2026-12-20T18:34:11Z"}]}}}
+---
+state: topic config changed by hand
+bundle: one-topic
+partitions: |
+  Topic: notes PartitionCount: 2 Configs: min.insync.replicas=1,cleanup.policy=delete,min.cleanable.dirty.ratio=0.5
+  Topic: notes Partition: 0 Leader: 0 Replicas: 0,1 Isr: 0,1
+  Topic: notes Partition: 1 Leader: 1 Replicas: 1,2 Isr: 1,2
+---
+state: removed broker that is still registered
+options: |
+  ID   HOST     PORT  RACK  STATE     ENDPOINT_TYPE
+  0    kafka-0  9091  null  unfenced  broker
+  100  more-0   9091  a     fenced    broker
+---
+state: removed broker in saved output without a list of brokers
+quorum: |
+  LeaderId: 0
+  CurrentVoters: [0,1,2]
+  CurrentObservers: [{"id": 100, "directoryId": "yBpzdluwR_5praePKrN9DA"}]
+---
+state: broker removed before it was empty
+bundle: broker-removed
+partitions: |
+  Topic: t Partition: 0 Leader: none Replicas: 100 Isr: 100
+  Topic: t Partition: 1 Leader: 0 Replicas: 0,100 Isr: 0
+  Topic: u Partition: 0 Leader: none Replicas: 100,1 Isr: 100
+---
+state: removed broker whose replicas have no replacement
+bundle: broker-removed
+partitions: |
+  Topic: t Partition: 0 Leader: 0 Replicas: 0,1,2,100 Isr: 0,1,2
+---
+state: draining broker
+bundle: broker-draining
+partitions: |
+  Topic: t Partition: 0 Leader: 0 Replicas: 0,1,100 Isr: 0,100 Adding Replicas: 1 Removing Replicas: 100
+options: |
+  {"brokers":[{"broker":0,"logDirs":[{"totalBytes":10000000000,"usableBytes":8000000000,"partitions":[{"partition":"t-0","size":2000000000}]}]},{"broker":1,"logDirs":[{"totalBytes":10000000000,"usableBytes":9000000000,"partitions":[]}]},{"broker":100,"logDirs":[{"totalBytes":10000000000,"usableBytes":8000000000,"partitions":[{"partition":"t-0","size":2000000000}]}]}]}
+---
+state: drain without room on the other brokers
+bundle: broker-draining
+partitions: |
+  Topic: t Partition: 0 Leader: 0 Replicas: 0,100 Isr: 0,100
+options: |
+  {"brokers":[{"broker":0,"logDirs":[{"totalBytes":10000000000,"usableBytes":8000000000,"partitions":[{"partition":"t-0","size":2000000000}]}]},{"broker":1,"logDirs":[{"totalBytes":10000000000,"usableBytes":2900000000,"partitions":[]}]},{"broker":2,"logDirs":[{"totalBytes":10000000000,"usableBytes":3900000000,"partitions":[]}]},{"broker":100,"logDirs":[{"totalBytes":10000000000,"usableBytes":8000000000,"partitions":[{"partition":"t-0","size":2000000000}]}]}]}
+---
+state: drain with room only in a rack that has a replica
+bundle: broker-draining
+partitions: |
+  Topic: t Partition: 0 Leader: 0 Replicas: 0,100 Isr: 0,100
+options: |
+  {"brokers":[{"broker":0,"logDirs":[{"totalBytes":10000000000,"usableBytes":8000000000,"partitions":[{"partition":"t-0","size":2000000000}]}]},{"broker":1,"logDirs":[{"totalBytes":10000000000,"usableBytes":9000000000,"partitions":[]}]},{"broker":2,"logDirs":[{"totalBytes":10000000000,"usableBytes":1000000000,"partitions":[]}]},{"broker":100,"logDirs":[{"totalBytes":10000000000,"usableBytes":8000000000,"partitions":[{"partition":"t-0","size":2000000000}]}]}]}
+  0 kafka-0 9091 a unfenced broker
+  1 kafka-1 9091 a unfenced broker
+  2 kafka-2 9091 b unfenced broker
+  100 kafka-more-0 9091 b unfenced broker
+---
+state: drain of one of three brokers with three replicas
+bundle: controller-draining
+---
+state: added broker without replicas
+bundle: broker-added
+partitions: |
+  Topic: t Partition: 0 Leader: 0 Replicas: 0,1,2 Isr: 0,1,2
+  Topic: t Partition: 1 Leader: 0 Replicas: 0,1,2 Isr: 0,1,2
+  Topic: t Partition: 2 Leader: 0 Replicas: 0,1,2 Isr: 0,1,2
+  Topic: t Partition: 3 Leader: 0 Replicas: 0,1,2 Isr: 0,1,2
+---
+state: reassignment started by hand
+partitions: |
+  Topic: t Partition: 0 Leader: 0 Replicas: 0,1 Isr: 0 Adding Replicas: 1 Removing Replicas: 0
+---
+state: only replica restarted from an empty disk
+at: [kafka-1]
+log: |
+  [2026-12-20 18:34:05,100] INFO Created log for partition scratch-0 in /var/lib/kafka/data/kraft/scratch-0 with properties {} (kafka.log.LogManager)
+  [2026-12-20 18:34:05,100] INFO Created log for partition new-0 in /var/lib/kafka/data/kraft/new-0 with properties {} (kafka.log.LogManager)
+  [2026-12-20 18:34:05,100] INFO Created log for partition copied-0 in /var/lib/kafka/data/kraft/copied-0 with properties {} (kafka.log.LogManager)
+  [2026-12-20 18:34:05,100] INFO [Broker id=1] Follower scratch-0 starts at leader epoch 1 from offset 0 with partition epoch 1 and high watermark 0. Current leader is -1.
+  [2026-12-20 18:34:05,100] INFO [Broker id=1] Follower copied-0 starts at leader epoch 1 from offset 0 with partition epoch 1 and high watermark 0. Current leader is 0.
+  [2026-12-20 18:34:05,100] INFO [Broker id=1] Leader scratch-0 with topic id Some(Nevhzei4QZGAr58n_KtCbQ) starts at leader epoch 2 from offset 0 with partition epoch 2
+  [2026-12-20 18:34:05,100] INFO [Broker id=1] Leader new-0 with topic id Some(Nevhzei4QZGAr58n_KtCbQ) starts at leader epoch 0 from offset 0 with partition epoch 2
+  [2026-12-20 18:34:05,100] INFO [Broker id=1] Leader new-0 with topic id Some(Nevhzei4QZGAr58n_KtCbQ) starts at leader epoch 1 from offset 0 with partition epoch 2
+  [2026-12-20 18:34:05,100] INFO [Broker id=1] Leader copied-0 with topic id Some(Nevhzei4QZGAr58n_KtCbQ) starts at leader epoch 2 from offset 0 with partition epoch 2
+---
+state: all nodes off before Kubernetes has noticed
+exec: 'error: Internal error occurred: error sending request: Post "https://10.89.0.11:10250/exec/kafka/kafka-2/kafka?command=sh&command=-c&command=IFS%3D+read&input=1": dial tcp 10.89.0.11:10250: connect: no route to host'
+---
+state: cordoned node that the volume of the pod rules out
+at: [kafka-2]
+unscheduled: "0/3 nodes are available: 1 node(s) were unschedulable, 1 node(s) didn't match PersistentVolume's node affinity, 1 Insufficient memory."
+changes: {Node/node-1: {spec: {unschedulable: true}}}
+---
+state: tainted node that the volume of the pod rules out
+at: [kafka-2]
+unscheduled: "0/3 nodes are available: 1 node(s) had untolerated taint {node.kubernetes.io/disk-pressure: }, 1 node(s) didn't match PersistentVolume's node affinity, 1 Insufficient memory."
+---
+state: two cordoned nodes, one with the volume of the pod
+at: [kafka-2]
+unscheduled: "0/3 nodes are available: 1 node(s) didn't match PersistentVolume's node affinity, 2 node(s) were unschedulable."
+changes: {Node/node-1: {spec: {unschedulable: true}}, Node/node-3: {spec: {unschedulable: true}}}
+---
+state: start after an unclean shutdown
+at: [kafka-1]
+kafka: {state: {running: {startedAt: "2026-12-20T18:44:00Z"}}}
+log: "[2026-12-20 18:44:10,000] INFO Recovering 56 logs from /var/lib/kafka/data/kraft since no clean shutdown file was found (kafka.log.LogManager)"
+---
+state: renamed node
+bundle: single
+kafka: {}
+changes:
+  Node/node-1: {kind: Node, metadata: {name: node-1}, status: {nodeInfo: {machineID: m1}, addresses: [{type: InternalIP, address: 192.0.2.10}], conditions: [{type: Ready, status: "Unknown"}]}}
+  Node/cellar: {kind: Node, metadata: {name: cellar}, status: {nodeInfo: {machineID: m1}, addresses: [{type: InternalIP, address: 192.0.2.10}], conditions: [{type: Ready, status: "True"}]}}
+---
+state: only node down, next to a clone of its image
+bundle: single
+kafka: {}
+changes:
+  Node/node-1: {kind: Node, metadata: {name: node-1}, status: {nodeInfo: {machineID: m1}, addresses: [{type: InternalIP, address: 192.0.2.10}], conditions: [{type: Ready, status: "Unknown"}]}}
+  Node/clone: {kind: Node, metadata: {name: clone}, status: {nodeInfo: {machineID: m1}, addresses: [{type: InternalIP, address: 192.0.2.11}], conditions: [{type: Ready, status: "True"}]}}
+---
+state: node down with the only replica of a partition
+at: [kafka-1]
+kafka: {}
+partitions: |
+  Topic: scratch Partition: 0 Leader: none Replicas: 1 Isr: 1
+  Topic: t Partition: 0 Leader: 0 Replicas: 0,1,2 Isr: 0,2
+changes:
+  Node/node-2: {kind: Node, metadata: {name: node-2}, status: {nodeInfo: {machineID: m2}, addresses: [{type: InternalIP, address: 192.0.2.12}], conditions: [{type: Ready, status: "Unknown"}]}}
+---
+state: damaged checkpoint file of a partition
+at: [kafka-1]
+kafka: {restartCount: 5, state: {waiting: {reason: CrashLoopBackOff}}, lastState: {terminated: {exitCode: 1}}}
+log: |
+  java.io.IOException: Malformed line in checkpoint file [/var/lib/kafka/data/kraft/t-0/leader-epoch-checkpoint]: ???
+changes:
+  PersistentVolume/pvc-2: {kind: PersistentVolume, metadata: {name: pvc-2}, spec: {local: {path: /var/lib/rancher/k3s/storage/pvc-2}}}
+---
+state: truncated checkpoint file of a log directory
+at: [kafka-1]
+kafka: {restartCount: 5, state: {waiting: {reason: CrashLoopBackOff}}, lastState: {terminated: {exitCode: 1}}}
+log: |
+  java.io.IOException: Expected [3] entries in checkpoint file [/var/lib/kafka/data/kraft/replication-offset-checkpoint], but found only [1]
+---
+state: damaged checkpoint file of the metadata log
+at: [kafka-1]
+kafka: {restartCount: 5, state: {waiting: {reason: CrashLoopBackOff}}, lastState: {terminated: {exitCode: 1}}}
+log: |
+  java.io.IOException: Malformed line in checkpoint file [/var/lib/kafka/data/kraft/__cluster_metadata-0/leader-epoch-checkpoint]: ???
+---
+state: damaged partition.metadata
+at: [kafka-1]
+kafka: {restartCount: 5, state: {waiting: {reason: CrashLoopBackOff}}, lastState: {terminated: {exitCode: 1}}}
+log: |
+  java.io.IOException: Malformed line in partition metadata file [/var/lib/kafka/data/kraft/t-0/partition.metadata]: ???
+---
+state: deleted claim of the only broker
+bundle: single
+partitions: |
+  Topic: t Partition: 0 Leader: 0 Replicas: 0 Isr: 0
+changes: {PersistentVolumeClaim/*: {metadata: {deletionTimestamp: "2026-12-20T18:40:00Z"}}}
+---
+state: missing binding of the admission policy
+bundle: every-field
+changes: {ValidatingAdmissionPolicyBinding/*: null}
+---
+state: missing Certificate
+bundle: cert-manager
+changes: {Certificate/*: null}
+---
+state: missing CRD
+bundle: cert-manager
+existing: "error: the server doesn't have a resource type \"certificate\""
+---
+state: forbidden kind
+bundle: cert-manager
+existing: "Error from server (Forbidden): certificates.cert-manager.io is forbidden"

@@ -25,9 +25,9 @@ import org.apache.maven.plugins.annotations.Mojo;
 import org.apache.maven.plugins.annotations.Parameter;
 
 /**
- * Reports the health of the running cluster: pods, quorum, partitions, and drift from the committed
- * manifests. The root cause is listed first, with its fix. Uses {@code kubectl}, changes nothing,
- * and never reads the content of Secrets. Does not require a Maven project.
+ * Reports the health of the running cluster: pods, quorum, topics, partition moves, and drift from
+ * the committed manifests. The root cause is listed first, with its fix. Uses {@code kubectl},
+ * changes nothing, and never reads the content of Secrets. Does not require a Maven project.
  */
 @Mojo(name = "status", requiresProject = false, threadSafe = true)
 public final class StatusMojo extends AbstractGoalMojo {
@@ -59,7 +59,8 @@ public final class StatusMojo extends AbstractGoalMojo {
   private File status;
 
   /**
-   * The maximum time to wait for pods, topics and users to roll out, in seconds. Default: no wait.
+   * The maximum time to wait for pods, topics and users to roll out and for partitions to move, in
+   * seconds. Default: no wait.
    */
   @Parameter(property = "kafka-k3s.wait")
   private String wait;

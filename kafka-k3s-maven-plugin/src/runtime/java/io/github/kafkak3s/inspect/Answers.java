@@ -4,6 +4,9 @@ import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.StringJoiner;
 import java.util.TreeMap;
 import java.util.concurrent.ExecutionException;
 import java.util.stream.Collectors;
@@ -11,12 +14,18 @@ import org.apache.kafka.clients.admin.Admin;
 import org.apache.kafka.clients.admin.Config;
 import org.apache.kafka.clients.admin.ConfigEntry;
 import org.apache.kafka.clients.admin.ConfigEntry.ConfigSource;
+import org.apache.kafka.clients.admin.DescribeClusterOptions;
 import org.apache.kafka.clients.admin.DescribeConfigsOptions;
+import org.apache.kafka.clients.admin.DescribeLogDirsOptions;
+import org.apache.kafka.clients.admin.ListPartitionReassignmentsOptions;
 import org.apache.kafka.clients.admin.ListTopicsOptions;
+import org.apache.kafka.clients.admin.LogDirDescription;
+import org.apache.kafka.clients.admin.PartitionReassignment;
 import org.apache.kafka.clients.admin.QuorumInfo;
 import org.apache.kafka.clients.admin.TopicDescription;
 import org.apache.kafka.common.KafkaFuture;
 import org.apache.kafka.common.Node;
+import org.apache.kafka.common.TopicPartition;
 import org.apache.kafka.common.TopicPartitionInfo;
 import org.apache.kafka.common.config.ConfigResource;
 import org.apache.kafka.common.errors.UnknownTopicOrPartitionException;
@@ -26,8 +35,7 @@ final class Answers {
   private static final String MIN_ISR = "min.insync.replicas";
 
   /** The timeout for a broker that has just failed. Healthy brokers respond immediately. */
-  private static final DescribeConfigsOptions PATIENCE =
-      new DescribeConfigsOptions().timeoutMs(5_000);
+  private static final int PATIENCE_MILLIS = 5_000;
 
   private final Admin admin;
 
@@ -55,17 +63,18 @@ final class Answers {
             .collect(Collectors.toList()))
         .values()
         .forEach((topic, config) -> configs.put(topic.name(), config));
+    KafkaFuture<Map<TopicPartition, PartitionReassignment>> reassignments = admin
+        .listPartitionReassignments(
+            new ListPartitionReassignmentsOptions().timeoutMs(PATIENCE_MILLIS))
+        .reassignments();
     Map<String, TopicDescription> topics = existing(admin.describeTopics(names).topicNameValues());
     Map<String, Config> options = existing(configs);
-    StringBuilder text = new StringBuilder();
+    Map<TopicPartition, PartitionReassignment> moving = answer(reassignments).orElse(Map.of());
+    StringBuilder text = new StringBuilder(topics.isEmpty() ? "The cluster has no topics.\n" : "");
     topics.forEach((name, topic) -> {
       if (options.containsKey(name)) {
-        text.append("Topic: ")
-            .append(name)
-            .append("\tConfigs: ")
-            .append(MIN_ISR)
-            .append('=');
-        text.append(options.get(name).get(MIN_ISR).value()).append('\n');
+        text.append("Topic: ").append(name);
+        text.append("\tConfigs: ").append(overrides(options.get(name))).append('\n');
       }
       for (TopicPartitionInfo partition : topic.partitions()) {
         text.append("\tTopic: ").append(name);
@@ -74,6 +83,11 @@ final class Answers {
         text.append(partition.leader() == null ? "none" : partition.leader().idString());
         text.append("\tReplicas: ").append(ids(partition.replicas()));
         text.append("\tIsr: ").append(ids(partition.isr()));
+        PartitionReassignment move = moving.get(new TopicPartition(name, partition.partition()));
+        if (move != null) {
+          text.append("\tAdding Replicas: ").append(ids(partition, move.addingReplicas()));
+          text.append("\tRemoving Replicas: ").append(ids(partition, move.removingReplicas()));
+        }
         text.append("\tElr: ").append(eligible(partition)).append('\n');
       }
     });
@@ -107,6 +121,22 @@ final class Answers {
     }
   }
 
+  /** Returns a topic's own configs, and the minimum ISR size wherever that is set. */
+  private static String overrides(Config config) {
+    return config.entries().stream()
+        .filter(entry ->
+            entry.source() == ConfigSource.DYNAMIC_TOPIC_CONFIG || entry.name().equals(MIN_ISR))
+        .map(entry -> entry.name() + "=" + entry.value())
+        .collect(Collectors.joining(","));
+  }
+
+  /** Omits brokers that are not replicas, because the controller may be ahead of the broker. */
+  private static String ids(TopicPartitionInfo partition, List<Integer> brokers) {
+    return ids(partition.replicas().stream()
+        .filter(node -> brokers.contains(node.id()))
+        .collect(Collectors.toList()));
+  }
+
   private static String ids(List<Node> nodes) {
     return nodes.stream().map(Node::idString).collect(Collectors.joining(","));
   }
@@ -122,7 +152,12 @@ final class Answers {
     for (String broker : brokers) {
       ConfigResource resource = new ConfigResource(ConfigResource.Type.BROKER, broker);
       answers.put(
-          broker, admin.describeConfigs(List.of(resource), PATIENCE).values().get(resource));
+          broker,
+          admin
+              .describeConfigs(
+                  List.of(resource), new DescribeConfigsOptions().timeoutMs(PATIENCE_MILLIS))
+              .values()
+              .get(resource));
     }
     StringBuilder text = new StringBuilder();
     for (Map.Entry<String, KafkaFuture<Config>> answer : answers.entrySet()) {
@@ -134,7 +169,7 @@ final class Answers {
           isDefault
               ? "Default configs for brokers in the cluster are:\n"
               : "Dynamic configs for broker " + answer.getKey() + " are:\n");
-      for (ConfigEntry entry : entries(answer.getValue())) {
+      for (ConfigEntry entry : answer(answer.getValue()).map(Config::entries).orElse(List.of())) {
         if (entry.source() == source && !entry.isSensitive()) {
           text.append("  ").append(entry.name()).append('=').append(entry.value());
           text.append(" sensitive=false synonyms={}\n");
@@ -144,12 +179,78 @@ final class Answers {
     return text.toString();
   }
 
-  private static Collection<ConfigEntry> entries(KafkaFuture<Config> config)
-      throws InterruptedException {
+  /**
+   * Returns the brokers as {@code kafka-cluster list-endpoints --include-fenced-brokers} prints
+   * them.
+   */
+  String brokers() throws Exception {
+    Collection<Node> running = admin.describeCluster().nodes().get();
+    Set<Integer> unfenced = running.stream().map(Node::id).collect(Collectors.toSet());
+    StringBuilder text = new StringBuilder();
+    for (Node node : registered().orElse(running)) {
+      text.append(String.join(
+          " ",
+          node.idString(),
+          node.host(),
+          Integer.toString(node.port()),
+          node.rack(),
+          unfenced.contains(node.id()) ? "unfenced" : "fenced",
+          "broker\n"));
+    }
+    return text.toString();
+  }
+
+  /**
+   * Returns the running and the fenced brokers, or empty before Kafka 4.0, which lacks that API.
+   */
+  private Optional<Collection<Node>> registered() throws InterruptedException {
+    DescribeClusterOptions options = new DescribeClusterOptions();
     try {
-      return config.get().entries();
+      DescribeClusterOptions.class
+          .getMethod("includeFencedBrokers", boolean.class)
+          .invoke(options, true);
+    } catch (ReflectiveOperationException e) {
+      return Optional.empty();
+    }
+    return answer(admin.describeCluster(options).nodes());
+  }
+
+  /**
+   * Returns the working disks of the running brokers as {@code kafka-log-dirs --describe} prints
+   * them, with the size and the free space of each disk instead of its path.
+   */
+  String logDirs() throws Exception {
+    List<Integer> ids =
+        admin.describeCluster().nodes().get().stream().map(Node::id).collect(Collectors.toList());
+    Map<Integer, KafkaFuture<Map<String, LogDirDescription>>> answers = admin
+        .describeLogDirs(ids, new DescribeLogDirsOptions().timeoutMs(PATIENCE_MILLIS))
+        .descriptions();
+    StringJoiner brokers = new StringJoiner(",", "{\"brokers\":[", "]}\n");
+    for (int id : ids) {
+      answer(answers.get(id))
+          .ifPresent(disks -> brokers.add(disks.values().stream()
+              .filter(disk -> disk.error() == null)
+              .map(Answers::json)
+              .collect(Collectors.joining(",", "{\"broker\":" + id + ",\"logDirs\":[", "]}"))));
+    }
+    return brokers.toString();
+  }
+
+  private static String json(LogDirDescription disk) {
+    String start = "{\"totalBytes\":" + disk.totalBytes().orElse(0) + ",\"usableBytes\":"
+        + disk.usableBytes().orElse(0) + ",\"partitions\":[";
+    return disk.replicaInfos().entrySet().stream()
+        .map(replica -> "{\"partition\":\"" + replica.getKey() + "\",\"size\":"
+            + replica.getValue().size() + "}")
+        .collect(Collectors.joining(",", start, "]}"));
+  }
+
+  /** Returns the result of an optional query, or empty if the query failed. */
+  private static <T> Optional<T> answer(KafkaFuture<T> query) throws InterruptedException {
+    try {
+      return Optional.of(query.get());
     } catch (ExecutionException e) {
-      return List.of();
+      return Optional.empty();
     }
   }
 }

@@ -81,9 +81,13 @@ public final class Inspect {
       Answers answers = new Answers(admin);
       CompletableFuture<String> quorum = start(answers::quorum);
       CompletableFuture<String> options = start(answers::options);
+      CompletableFuture<String> brokers = start(answers::brokers);
+      CompletableFuture<String> logDirs = start(answers::logDirs);
       print(start(answers::topics), out);
       print(quorum, out);
       print(options, out);
+      print(brokers, out);
+      print(logDirs, out);
     } catch (RuntimeException e) {
       e.printStackTrace(out);
     }

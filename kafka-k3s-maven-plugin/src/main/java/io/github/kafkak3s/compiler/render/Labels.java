@@ -7,6 +7,7 @@ import io.github.kafkak3s.compiler.cluster.Pool;
 import io.github.kafkak3s.compiler.spec.Located;
 import io.github.kafkak3s.compiler.spec.PoolSpec;
 import io.github.kafkak3s.core.kafka.Role;
+import io.github.kafkak3s.manifests.nodes.KafkaCluster;
 import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.Optional;
@@ -30,7 +31,6 @@ public final class Labels {
   /** The label of the pods that back up, prune and restore. */
   static final String BACKUP = "kafka-k3s/backup";
 
-  private static final String CLUSTER = "kafka-k3s/cluster";
   private static final String POOL = "kafka-k3s/pool";
   private static final String NODE = "kafka-k3s/node";
   private static final String YES = "true";
@@ -56,7 +56,7 @@ public final class Labels {
     labels.put("app.kubernetes.io/name", "kafka");
     labels.put("app.kubernetes.io/instance", cluster.name());
     labels.put("app.kubernetes.io/managed-by", "kafka-k3s");
-    labels.put(CLUSTER, cluster.name());
+    labels.put(KafkaCluster.LABEL, cluster.name());
     return labels;
   }
 
@@ -87,7 +87,7 @@ public final class Labels {
 
   /** Returns the labels that select all pods of the cluster. */
   static Map<String, String> selectingAll(Cluster cluster) {
-    return Map.of(CLUSTER, cluster.name());
+    return Map.of(KafkaCluster.LABEL, cluster.name());
   }
 
   /** Returns the selector for a pool's pods. */
@@ -120,7 +120,7 @@ public final class Labels {
 
   private static Map<String, String> selecting(Cluster cluster, String key, String value) {
     Map<String, String> labels = new LinkedHashMap<>();
-    labels.put(CLUSTER, cluster.name());
+    labels.put(KafkaCluster.LABEL, cluster.name());
     labels.put(key, value);
     return labels;
   }

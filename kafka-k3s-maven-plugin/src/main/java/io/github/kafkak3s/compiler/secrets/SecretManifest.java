@@ -8,6 +8,7 @@ import io.github.kafkak3s.core.yaml.YamlNode;
 import io.github.kafkak3s.core.yaml.YamlReader;
 import io.github.kafkak3s.core.yaml.YamlTrees;
 import io.github.kafkak3s.core.yaml.YamlWriter;
+import io.github.kafkak3s.manifests.nodes.KafkaCluster;
 import java.io.IOException;
 import java.io.StringReader;
 import java.nio.charset.StandardCharsets;
@@ -32,7 +33,7 @@ final class SecretManifest {
       Optional<String> type,
       Map<String, String> data) {
     Map<String, Object> metadata = Json.object(
-        "name", name, "namespace", namespace, "labels", Map.of("kafka-k3s/cluster", cluster));
+        "name", name, "namespace", namespace, "labels", Map.of(KafkaCluster.LABEL, cluster));
     Map<String, Object> secret = new LinkedHashMap<>(
         Json.object("apiVersion", "v1", "kind", "Secret", "metadata", metadata));
     type.ifPresent(each -> secret.put("type", each));

@@ -44,7 +44,7 @@ public final class ClusterReader {
       Workload workload = nodes.get(0).workload();
       Group group = new Group(
           workload.object().namespace(),
-          workload.podLabels().getOrDefault(DynamicQuorum.LABEL, ""),
+          workload.podLabels().getOrDefault(KafkaCluster.LABEL, ""),
           new HashSet<>(),
           new ArrayList<>(),
           new ArrayList<>(nodes));

@@ -11,7 +11,6 @@ import java.util.Optional;
  */
 public final class DynamicQuorum {
   static final String BOOTSTRAP = "controller.quorum.bootstrap.servers";
-  static final String LABEL = "kafka-k3s/cluster";
 
   private DynamicQuorum() {}
 
@@ -22,7 +21,7 @@ public final class DynamicQuorum {
   public static boolean has(KafkaNode node) {
     int voters =
         node.declared().list("controller.quorum.voters").map(List::size).orElse(0);
-    return node.workload().podLabels().containsKey(LABEL)
+    return node.workload().podLabels().containsKey(KafkaCluster.LABEL)
         && node.declared().explicit(BOOTSTRAP).isPresent()
         && node.declared().list(BOOTSTRAP).map(List::size).orElse(0) >= voters;
   }

@@ -18,6 +18,9 @@ import java.util.TreeSet;
  *     node that configures one
  */
 public record KafkaCluster(String namespace, List<KafkaNode> nodes, Optional<Voters> voters) {
+  /** The label of generated objects and pods whose value is the name of their cluster. */
+  public static final String LABEL = "kafka-k3s/cluster";
+
   public KafkaCluster {
     nodes = List.copyOf(nodes);
   }

@@ -1,6 +1,7 @@
 package io.github.kafkak3s.operations.kubectl;
 
 import java.time.Instant;
+import java.util.List;
 import java.util.Optional;
 
 /**
@@ -31,6 +32,15 @@ public interface ClusterQueries {
    */
   QueryResult certificate(ToolPod pod, String file);
 
+  /**
+   * Returns the objects that exist, as {@code kind.group/name} lines in the format of
+   * {@code kubectl get -o name}. The result has an error if the answer is unknown.
+   *
+   * @param namespace the namespace of the objects; empty for the default
+   * @param names the objects to look for, all of one kind, in the format of the result
+   */
+  QueryResult existing(String namespace, List<String> names);
+
   /** Returns the names of the Secrets in the first column of a table. */
   QueryResult secrets();
 
@@ -41,9 +51,10 @@ public interface ClusterQueries {
   QueryResult log(String pod, String container, boolean isPrevious);
 
   /**
-   * Returns Kafka's quorum state, partitions and dynamic settings, in the output formats of
-   * {@code kafka-metadata-quorum describe --status}, {@code kafka-topics --describe} and
-   * {@code kafka-configs --describe --entity-type brokers}.
+   * Returns Kafka's quorum state, partitions, dynamic settings, brokers and disks, in the output
+   * formats of {@code kafka-metadata-quorum describe --status}, {@code kafka-topics --describe},
+   * {@code kafka-configs --describe --entity-type brokers}, {@code kafka-cluster list-endpoints}
+   * and {@code kafka-log-dirs --describe}.
    */
   QueryResult kafka(ToolPod pod);
 

@@ -196,6 +196,17 @@ public final class Kubectl implements ClusterQueries {
   }
 
   @Override
+  public QueryResult existing(String inNamespace, List<String> names) {
+    List<String> arguments = new ArrayList<>(List.of("--ignore-not-found", "-o", "name"));
+    if (!inNamespace.isEmpty()) {
+      arguments.add("--namespace=" + inNamespace);
+    }
+    arguments.add("--");
+    arguments.addAll(names);
+    return get(arguments.toArray(String[]::new));
+  }
+
+  @Override
   public QueryResult secrets() {
     // The table has only names, types and ages. Other formats would make kubectl fetch the content.
     return get("secrets", "--no-headers");
@@ -242,9 +253,9 @@ public final class Kubectl implements ClusterQueries {
     Duration timeout =
         end.map(time -> Duration.between(Instant.now(), time)).orElse(limit).minus(reserve);
     String late =
-        "kubectl " + arguments.get(0) + QueryResult.TIMEOUT_MESSAGE + limit.toSeconds() + " s";
+        "kubectl " + arguments.get(0) + " did not respond within " + limit.toSeconds() + " s";
     if (timeout.isNegative()) {
-      return QueryResult.none(late);
+      return new QueryResult("", late, QueryResult.Outcome.TIMED_OUT);
     }
     List<String> command = command();
     command.addAll(arguments);
@@ -252,7 +263,8 @@ public final class Kubectl implements ClusterQueries {
     try {
       process = new ProcessBuilder(command).start();
     } catch (IOException e) {
-      return QueryResult.none("there is no " + program + " on the PATH");
+      return new QueryResult(
+          "", "there is no " + program + " on the PATH", QueryResult.Outcome.NOT_INSTALLED);
     }
     try {
       CompletableFuture<String> text = read(process.getInputStream());
@@ -262,7 +274,10 @@ public final class Kubectl implements ClusterQueries {
       // A credential plugin may block waiting for input.
       if (!Background.endsWithin(timeout, CompletableFuture.allOf(process.onExit(), text, error))) {
         end(process);
-        return new QueryResult(text.completeOnTimeout("", 1, TimeUnit.SECONDS).join(), late);
+        return new QueryResult(
+            text.completeOnTimeout("", 1, TimeUnit.SECONDS).join(),
+            late,
+            QueryResult.Outcome.TIMED_OUT);
       }
       String message = error.join();
       return new QueryResult(

@@ -9,24 +9,37 @@ import java.util.regex.Pattern;
  * @param text the output, which may be partial if there is an error
  * @param error the error message; empty on success
  */
-public record QueryResult(String text, String error) {
+public record QueryResult(String text, String error, Outcome outcome) {
+  /** How the kubectl process ended. */
+  public enum Outcome {
+    /** It ran to its end, with or without an error. */
+    COMPLETED,
+    TIMED_OUT,
+    NOT_INSTALLED
+  }
+
   /** Matches kubectl's debug lines, such as {@code E1221 03:10:00.000000 12 memcache.go:265] …}. */
   private static final Pattern DEBUG_LINE = Pattern.compile("[EWI][0-9]{4} .*\\.go:[0-9]+].*");
 
-  static final String TIMEOUT_MESSAGE = " did not respond within ";
+  /** Matches the query string of an exec URL, which holds a whole script and hides the reason. */
+  private static final Pattern EXEC_QUERY = Pattern.compile("\\?command=[^\"\\s]*");
+
+  /** Creates the result of a query that has completed. */
+  public QueryResult(String text, String error) {
+    this(text, error, Outcome.COMPLETED);
+  }
 
   public static QueryResult none(String error) {
     return new QueryResult("", error);
   }
 
-  /** Returns whether the query timed out. */
-  public boolean isTimeout() {
-    return error.contains(TIMEOUT_MESSAGE);
-  }
-
   /** Returns whether the API server does not have the queried kind, for lack of its CRD. */
   public boolean isUnknownKind() {
     return error.contains("the server doesn't have a resource type");
+  }
+
+  public boolean isTimeout() {
+    return outcome == Outcome.TIMED_OUT;
   }
 
   public boolean isEmpty() {
@@ -35,10 +48,11 @@ public record QueryResult(String text, String error) {
 
   /** Returns the last line of the error message, ignoring debug lines. */
   public String lastError() {
-    return Texts.visible(error
+    String last = error
         .lines()
         .filter(line -> !line.isBlank() && !DEBUG_LINE.matcher(line).matches())
-        .reduce((before, last) -> last)
-        .orElse(error.strip()));
+        .reduce((before, after) -> after)
+        .orElse(error.strip());
+    return Texts.visible(EXEC_QUERY.matcher(last).replaceAll(""));
   }
 }

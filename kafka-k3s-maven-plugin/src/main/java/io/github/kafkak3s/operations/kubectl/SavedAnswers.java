@@ -16,7 +16,8 @@ import java.util.stream.Stream;
  * Answers queries from kubectl output saved in a directory. The files are {@code objects.json},
  * {@code cluster.json}, {@code all-pods.json}, {@code certificates.json}, {@code issuance.json},
  * {@code certificate.pem}, {@code kube-dns.txt}, {@code quorum.txt}, {@code partitions.txt},
- * {@code options.txt}, {@code secrets.txt}, {@code cronjobs.json}, {@code <pod>.backup.report},
+ * {@code options.txt}, {@code brokers.txt}, {@code log-dirs.txt}, {@code secrets.txt},
+ * {@code names.txt}, {@code cronjobs.json}, {@code <pod>.backup.report},
  * {@code <pod>.restore.report}, {@code cpu/<pod>.txt} and
  * {@code logs/<pod>.<container>[.previous].txt}. Only {@code objects.json} is required.
  */
@@ -67,9 +68,16 @@ public record SavedAnswers(Path directory) implements ClusterQueries {
 
   @Override
   public QueryResult dns() {
-    return Files.exists(directory.resolve("kube-dns.txt"))
-        ? read("kube-dns.txt")
-        : QueryResult.none("not saved");
+    return readIfSaved("kube-dns.txt");
+  }
+
+  @Override
+  public QueryResult existing(String namespace, List<String> names) {
+    return readIfSaved("names.txt");
+  }
+
+  private QueryResult readIfSaved(String name) {
+    return Files.exists(directory.resolve(name)) ? read(name) : QueryResult.none("not saved");
   }
 
   @Override
@@ -84,8 +92,10 @@ public record SavedAnswers(Path directory) implements ClusterQueries {
 
   @Override
   public QueryResult kafka(ToolPod pod) {
-    List<QueryResult> answers =
-        Stream.of("quorum.txt", "partitions.txt", "options.txt").map(this::read).toList();
+    List<QueryResult> answers = Stream.of(
+            "quorum.txt", "partitions.txt", "options.txt", "brokers.txt", "log-dirs.txt")
+        .map(this::read)
+        .toList();
     return new QueryResult(
         answers.stream().map(QueryResult::text).collect(Collectors.joining("\n")),
         answers.stream().map(QueryResult::error).collect(Collectors.joining()));

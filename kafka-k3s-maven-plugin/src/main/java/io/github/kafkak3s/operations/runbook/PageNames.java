@@ -2,6 +2,7 @@ package io.github.kafkak3s.operations.runbook;
 
 import io.github.kafkak3s.manifests.ManifestModel;
 import io.github.kafkak3s.manifests.ToolCommands;
+import io.github.kafkak3s.manifests.nodes.KafkaCluster;
 import io.github.kafkak3s.manifests.nodes.KafkaNode;
 import io.github.kafkak3s.manifests.objects.Workload;
 import io.github.kafkak3s.operations.status.CommittedManifests;
@@ -15,7 +16,6 @@ import java.util.stream.Collectors;
  * is the affected pod and {@code kafka-0} is a healthy broker.
  */
 final class PageNames {
-  private static final String LABEL = "kafka-k3s/cluster";
 
   /** The number of pods in the runbooks' example cluster. */
   private static final int EXAMPLE_POD_COUNT = 3;
@@ -63,7 +63,10 @@ final class PageNames {
   }
 
   String cluster() {
-    return first.object().labels().getOrDefault(LABEL, first.object().name());
+    return first
+        .object()
+        .labels()
+        .getOrDefault(KafkaCluster.LABEL, first.object().name());
   }
 
   String statefulSet() {

@@ -24,9 +24,7 @@ record BusyNodeProblems(StatusContext context, KafkaState kafka) {
    */
   List<Problem> all() {
     List<PodState> running = context.pods(pod -> pod.runningSince().isPresent());
-    if (!kafka.isLeaderless()
-        && !kafka.notQueried().equals(KafkaState.SLOW)
-        && running.stream().noneMatch(this::isSlow)) {
+    if (!kafka.isLeaderless() && !kafka.isSlow() && running.stream().noneMatch(this::isSlow)) {
       return List.of();
     }
     Map<PodState, CompletableFuture<Optional<CpuStats>>> answers = new LinkedHashMap<>();

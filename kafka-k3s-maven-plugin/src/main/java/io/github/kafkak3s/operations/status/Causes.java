@@ -21,12 +21,9 @@ final class Causes {
 
   static Problem of(UnaryOperator<String> words, String name, Object... values) {
     YamlMap row = (YamlMap) TABLE.at(name);
-    UnaryOperator<String> text = key -> KnownError.expand(row.textAt(key), List.of(values), words);
     String severity = row.entries().iterator().next().name();
-    return Problem.error(text.apply(severity))
+    return KnownError.problem(row.textAt(severity), row, List.of(values), words)
         .withSeverity(Severity.valueOf(severity.toUpperCase(Locale.ROOT)))
-        .effect(text.apply("happens"))
-        .help(text.apply("help"))
-        .rule(row.textAt("rule"));
+        .effect(KnownError.expand(row.textAt("happens"), List.of(values), words));
   }
 }

@@ -131,7 +131,8 @@ record CertificateProblems(StatusContext context) {
       return Optional.of(Causes.of(context, "older certificate").of(older));
     }
     if (end.isBefore(context.time())) {
-      return KnownError.match("kafka", "NotAfter: " + Times.format(end), context::placeholderValue);
+      String steps = new PodDeletion(context).afterExpiry(Optional.of(end));
+      return Optional.of(Causes.of(context, "expired certificate", Times.format(end), steps));
     }
     return end.isAfter(context.time().plus(EXPIRY_WARNING_PERIOD))
         ? Optional.empty()

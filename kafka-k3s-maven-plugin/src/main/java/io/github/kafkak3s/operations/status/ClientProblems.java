@@ -6,6 +6,7 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.Comparator;
 import java.util.List;
+import java.util.Optional;
 import java.util.TreeMap;
 import java.util.function.Function;
 import java.util.regex.Pattern;
@@ -60,7 +61,7 @@ record ClientProblems(StatusContext context) {
 
   private Problem password(List<Line> attempts) {
     Line last = attempts.get(attempts.size() - 1);
-    return Problem.warning("Kafka rejects the password of a client")
+    Problem problem = Problem.warning("Kafka rejects the password of a client")
         .withSeverity(attempts.size() < MIN_ATTEMPTS ? Severity.INFO : Severity.WARNING)
         .of(List.of(name(last)), attempts.size() == 1 ? "could not connect" : "cannot connect")
         .seen(last.time(), last.found().group(2))
@@ -70,6 +71,45 @@ record ClientProblems(StatusContext context) {
             .map(each -> "if it was changed in the Secret, apply it to Kafka too: "
                 + new PodDeletion(context).restart(each) + ". Then restart the client")
             .orElse("set the same password for the client and in Kafka"));
+    return client(last)
+        .flatMap(pod -> afterPasswordChange(pod, last.time()))
+        .map(problem::help)
+        .orElse(problem);
+  }
+
+  /**
+   * Returns the help for a client whose Secret had a new password that the provisioner set in Kafka
+   * before the attempt.
+   */
+  private Optional<String> afterPasswordChange(PodState client, Instant attempt) {
+    String prefix = context.committed().userSecretPrefix();
+    for (String secret : client.requiredObjects("Secret")) {
+      Optional<Instant> set = secret.startsWith(prefix)
+          ? passwordSet(secret.substring(prefix.length())).filter(attempt::isAfter)
+          : Optional.empty();
+      if (set.isPresent()) {
+        String known =
+            "Kafka has had the password of Secret " + secret + " since " + Times.format(set.get());
+        return Optional.of(
+            client.runningSince().filter(set.get()::isAfter).isPresent()
+                ? known + ", but the client started earlier: restart the client"
+                : known
+                    + ", so the client uses another one, such as an old one in the Secret's client.properties."
+                    + " Create the whole Secret again with mvn kafka-k3s:secrets (docs/security.md, \"Change a password\")");
+      }
+    }
+    return Optional.empty();
+  }
+
+  /** Returns when the provisioner's last run completed, if that run changed a user's password. */
+  private Optional<Instant> passwordSet(String user) {
+    return context
+        .provisioners()
+        .flatMap(pod -> pod.containers().stream()
+            .filter(
+                each -> context.log(pod, each, false).hasLine("set the password of user " + user)))
+        .flatMap(each -> each.terminated().flatMap(ContainerState.Termination::time).stream())
+        .max(Comparator.naturalOrder());
   }
 
   /**
@@ -96,11 +136,12 @@ record ClientProblems(StatusContext context) {
 
   /** Returns the client's pod name, or its address if the pod is not in this namespace. */
   private String name(Line attempt) {
-    String address = attempt.found().group(1);
+    return client(attempt).map(PodState::name).orElse(attempt.found().group(1));
+  }
+
+  private Optional<PodState> client(Line attempt) {
     return context.live().pods().stream()
-        .filter(pod -> pod.status("podIP").equals(address))
-        .map(PodState::name)
-        .findFirst()
-        .orElse(address);
+        .filter(pod -> pod.status("podIP").equals(attempt.found().group(1)))
+        .findFirst();
   }
 }

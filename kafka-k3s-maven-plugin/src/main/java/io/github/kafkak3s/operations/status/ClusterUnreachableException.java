@@ -16,9 +16,13 @@ public final class ClusterUnreachableException extends Exception {
   /** Creates an exception that explains a failed query. */
   public static ClusterUnreachableException of(QueryResult answer) {
     String error = Problem.printable(answer.lastError());
+    Problem cause = switch (answer.outcome()) {
+      case TIMED_OUT -> Causes.of(word -> error, "API server timeout");
+      case NOT_INSTALLED -> Causes.of(word -> error, "no kubectl");
+      case COMPLETED -> KnownError.match("kubectl", error, word -> error).orElseThrow();
+    };
     return new ClusterUnreachableException(
-        "The cluster cannot be queried" + (error.isEmpty() ? "" : ": " + error),
-        KnownError.match("kubectl", error, word -> error).orElseThrow().help());
+        "The cluster cannot be queried" + (error.isEmpty() ? "" : ": " + error), cause.help());
   }
 
   /** Returns the suggested fix, or an empty string if the message already includes it. */

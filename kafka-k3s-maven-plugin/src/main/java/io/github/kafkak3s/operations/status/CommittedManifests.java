@@ -4,23 +4,25 @@ import io.github.kafkak3s.core.diagnostics.Findings;
 import io.github.kafkak3s.core.kafka.OptionCatalogues;
 import io.github.kafkak3s.manifests.LintContext;
 import io.github.kafkak3s.manifests.ManifestModel;
+import io.github.kafkak3s.manifests.ToolCommands;
 import io.github.kafkak3s.manifests.files.ManifestSet;
 import io.github.kafkak3s.manifests.files.ManifestSource;
+import io.github.kafkak3s.manifests.nodes.KafkaCluster;
 import io.github.kafkak3s.manifests.nodes.KafkaNode;
 import io.github.kafkak3s.manifests.objects.K8sObject;
 import io.github.kafkak3s.manifests.objects.Workload;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.Stream;
 
 /** The committed manifests of one bundle. */
 public record CommittedManifests(ManifestModel bundle) {
   /** The suffix of a help message that names a kafka.yaml field. */
-  static final String APPLY_EDIT = " in kafka.yaml, run mvn kafka-k3s:generate, commit and apply";
+  static final String APPLY_EDIT = applyEdit("");
 
   private static final String MANAGED_BY = "app.kubernetes.io/managed-by";
   private static final String PROVISION = "kafka-k3s/provision";
-  static final String CLUSTER = "kafka-k3s/cluster";
 
   /**
    * Returns the bundles in a directory that run Kafka.
@@ -79,10 +81,15 @@ public record CommittedManifests(ManifestModel bundle) {
       return directory();
     }
     K8sObject first = kafka().get(0).object();
-    String label = first.labels().getOrDefault(CLUSTER, "");
+    String label = first.labels().getOrDefault(KafkaCluster.LABEL, "");
     return label.isEmpty() || first.namespace().isEmpty()
         ? bundle.clusters().get(0).name()
         : first.namespace() + "/" + label;
+  }
+
+  /** Returns the part of a user's Secret name that precedes the user name. */
+  String userSecretPrefix() {
+    return name().replaceFirst(".*/", "") + "-user-";
   }
 
   /** Returns the workloads that run Kafka, or all workloads if none is recognized as Kafka. */
@@ -164,22 +171,41 @@ public record CommittedManifests(ManifestModel bundle) {
     return node(id).map(KafkaNode::podName).orElse("node " + id);
   }
 
+  /** Returns the distinct names of Kafka nodes, ordered by id. */
+  List<String> namesOf(Stream<Integer> ids) {
+    return ids.distinct().sorted().map(this::nameOf).toList();
+  }
+
+  List<Integer> brokerIds() {
+    return brokers().stream().flatMap(each -> each.nodeId().stream()).toList();
+  }
+
+  /** Returns whether the manifests are known to have no Kafka node with the given id. */
+  boolean isRemoved(int id) {
+    return !brokers().isEmpty()
+        && nodes().stream()
+            .allMatch(each -> each.nodeId().filter(other -> other != id).isPresent());
+  }
+
+  /**
+   * Returns the command that runs one of Kafka's tools; in a broker pod, if the bundle is
+   * generated.
+   */
+  String tool(String name, String verb, String arguments) {
+    return isGenerated() && !brokers().isEmpty()
+        ? ToolCommands.of(bundle, brokers().get(0)).run(name, verb, arguments)
+        : (name + " " + verb).strip() + " " + arguments;
+  }
+
   /** Returns whether the manifests were generated from kafka.yaml. */
   public boolean isGenerated() {
     return bundle.set().objects().stream()
         .anyMatch(each -> "kafka-k3s".equals(each.labels().get(MANAGED_BY)));
   }
 
-  /**
-   * Returns the help text for correcting a wrong value.
-   *
-   * @param field the field to name for generated manifests
-   * @param otherwise the field to name for third-party manifests
-   */
-  String correctionHelp(String field, String otherwise) {
-    return isGenerated()
-        ? "correct " + field + APPLY_EDIT
-        : "correct " + otherwise + " in " + directory() + " and apply it";
+  /** Returns {@link #APPLY_EDIT} with options for {@code generate}, each preceded by a space. */
+  static String applyEdit(String options) {
+    return " in kafka.yaml, run mvn kafka-k3s:generate" + options + ", commit and apply";
   }
 
   /** Returns the command that applies the manifests. */

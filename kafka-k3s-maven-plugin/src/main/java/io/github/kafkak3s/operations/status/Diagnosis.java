@@ -15,10 +15,12 @@ final class Diagnosis {
   private final StatusContext context;
   private final KafkaState kafka;
   private final Differences differences;
+  private final Moves moves;
   private final Problems found = new Problems();
 
-  Diagnosis(StatusContext context, Differences differences) {
+  Diagnosis(StatusContext context, Differences differences, Moves moves) {
     this.context = context;
+    this.moves = moves;
     this.kafka = context.kafka();
     this.differences = differences;
   }
@@ -31,7 +33,9 @@ final class Diagnosis {
     if (isGone) {
       return found.all();
     }
-    KafkaProblems problems = new KafkaProblems(context, kafka, differences, context.controllers());
+    MoveProblems ofMoves = new MoveProblems(context, kafka, moves);
+    KafkaProblems problems =
+        new KafkaProblems(context, kafka, differences, context.controllers(), ofMoves);
     NetworkProblems network = new NetworkProblems(context);
     List<Problem> certificates = new CertificateProblems(context).all();
     List<Problem> busy = new BusyNodeProblems(context, kafka).all();
@@ -50,7 +54,7 @@ final class Diagnosis {
     ofKafka.stream().filter(Problem::isError).forEach(effects::add);
     found.addAll(ofKafka);
     found.addConsequences(problems.outOfSyncBrokers());
-    found.addConsequences(new ProvisionProblems(context).all());
+    addProvisioning(ofMoves);
     if (context.pods().stream().anyMatch(PodState::isServing)) {
       found.addAll(network.blockedClients());
       found.addAll(new ClientProblems(context).all());
@@ -69,7 +73,8 @@ final class Diagnosis {
     found.addAll(certificates.stream()
         .filter(each -> !found.hasRule(each.rule()) && !each.isError())
         .toList());
-    return withOutage(found.all());
+    return withOutage(
+        found.all().stream().map(new DiskDeletion(context)::withDataAtRisk).toList());
   }
 
   /**
@@ -77,14 +82,14 @@ final class Diagnosis {
    * pods that are down ahead of other warnings.
    */
   private List<Problem> withOutage(List<Problem> problems) {
-    Writes writes = new Writes(context);
+    Writes writes = Writes.of(context);
     if (!writes.isOutage() || problems.stream().anyMatch(Problem::isError)) {
       return problems;
     }
     List<String> down = context.podNames(pod -> !pod.isServing());
     List<Problem> all = new ArrayList<>(problems);
     all.sort(Comparator.comparing(each -> Collections.disjoint(each.pods(), down)));
-    all.add(Causes.of(context, "outage", writes));
+    all.add(Causes.of(context, "outage", writes.text()));
     return all;
   }
 
@@ -106,7 +111,7 @@ final class Diagnosis {
             .filter(each -> pod.isReady()
                 || !joining.contains(pod.name())
                     && !found.pods(each.severity()).contains(pod.name()))
-            .filter(each -> !isBusy || !each.what().equals(ProcessProblems.PROBE_TIMEOUT_MESSAGE))
+            .filter(each -> !isBusy || !each.has(Trait.PROBE_TIMEOUT))
             .map(each -> pod.isReady() ? each : revisions.of(pod, each)))
         .sorted(Comparator.comparing(Problem::severity))
         .toList();
@@ -121,6 +126,34 @@ final class Diagnosis {
     if (cause.isEmpty()) {
       found.add(drift.remaining(found.all()));
     }
+  }
+
+  /** Adds the differences between Kafka and the state that the provisioner applies. */
+  private void addProvisioning(MoveProblems ofMoves) {
+    ProvisionProblems provisioner = new ProvisionProblems(context);
+    TopicProblems topics = new TopicProblems(context, kafka.topics(), moves);
+    List<Problem> obstacles = ofMoves.obstacles();
+    found.addConsequences(provisioner.all());
+    // Until the provisioner has applied this commit, Kafka is expected to differ from it.
+    if (provisioner.hasApplied() && differences.all().stream().noneMatch(this::isOfProvisioner)) {
+      List<Problem> all = new ArrayList<>(obstacles);
+      all.addAll(topics.differences());
+      all.sort(Comparator.comparing(Problem::severity));
+      found.addAll(all);
+      found.addConsequences(ofMoves.progress().stream().toList());
+    } else {
+      found.addAll(obstacles);
+      if (moves.isPending() || !topics.differences().isEmpty()) {
+        found.addConsequences(List.of(Causes.of(context, "not yet provisioned")));
+      }
+    }
+    found.addAll(topics.lostRecords());
+  }
+
+  /** The provisioner's Deployment or Job changes with the declared state, whose hash it carries. */
+  private boolean isOfProvisioner(FieldDifference difference) {
+    return context.committed().provisioners().stream()
+        .anyMatch(each -> each.is(difference.kind()) && each.name().equals(difference.name()));
   }
 
   private List<Problem> missing(List<Workload> workloads) {

@@ -16,10 +16,11 @@ import java.util.function.Function;
 /**
  * The drift between the live objects and the committed manifests.
  *
- * @param isByHand whether a differing object's last applied configuration matches the commit, which
- *     indicates a manual change
+ * @param isManualChange whether a differing object's last applied configuration matches the commit,
+ *     which indicates a manual change
+ * @param unknownKinds the committed kinds that could not be queried
  */
-record Differences(List<FieldDifference> all, boolean isManualChange) {
+record Differences(List<FieldDifference> all, boolean isManualChange, Set<String> unknownKinds) {
   private static final String APPLIED = "kubectl.kubernetes.io/last-applied-configuration";
 
   /** The kinds that are always queried. */
@@ -32,6 +33,7 @@ record Differences(List<FieldDifference> all, boolean isManualChange) {
 
   static Differences of(StatusContext context) {
     List<FieldDifference> all = new ArrayList<>();
+    List<K8sObject> others = new ArrayList<>();
     boolean isByHand = false;
     Optional<OptionCatalogue> catalogue = context.committed().nodes().stream()
         .findFirst()
@@ -42,7 +44,11 @@ record Differences(List<FieldDifference> all, boolean isManualChange) {
           || OPTIONAL_KINDS.contains(committed.kind())
               && (context.queries().time().isPresent()
                   || !context.live().ofKind(committed.kind()).isEmpty());
-      if (!isQueried || set.hasUnknownChanges(committed)) {
+      if (set.hasUnknownChanges(committed)) {
+        continue;
+      }
+      if (!isQueried) {
+        others.add(committed);
         continue;
       }
       Optional<K8sObject> live = context.live().find(committed);
@@ -54,10 +60,12 @@ record Differences(List<FieldDifference> all, boolean isManualChange) {
         isByHand |= !found.isEmpty()
             && applied(live.get()).map(from).filter(List::isEmpty).isPresent();
       } else if (context.isMissing(committed.kind(), committed.name())) {
-        all.add(new FieldDifference(committed.displayName(), "", "", ""));
+        all.add(FieldDifference.missing(committed));
       }
     }
-    return new Differences(List.copyOf(all), isByHand);
+    OtherObjects rest = OtherObjects.of(context, others);
+    rest.missing().stream().map(FieldDifference::missing).forEach(all::add);
+    return new Differences(List.copyOf(all), isByHand, rest.unknownKinds());
   }
 
   /** Returns the last applied configuration, which only {@code kubectl apply} records. */

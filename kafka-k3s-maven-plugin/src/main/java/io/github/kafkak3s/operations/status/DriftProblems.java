@@ -19,19 +19,19 @@ record DriftProblems(StatusContext context, Differences differences) {
    */
   Optional<Problem> driftCausingFailures(List<Problem> failing) {
     List<FieldDifference> configuration = differences.all().stream()
-        .filter(each -> each.object().startsWith("ConfigMap ")
+        .filter(each -> each.kind().equals("ConfigMap")
             && !each.field().isEmpty()
             && !each.field().equals(POLICY))
-        .filter(each -> isMounted(each.object().substring("ConfigMap ".length())))
+        .filter(each -> isMounted(each.name()))
         .toList();
     // These problems suggest correcting the manifests, but the cluster is not running those
     // manifests.
-    String correct = context.committed().correctionHelp("the option (config)", "the option");
+
     List<Problem> victims =
-        failing.stream().filter(each -> each.help().startsWith(correct)).toList();
+        failing.stream().filter(each -> each.has(Trait.WRONG_SETTING)).toList();
     boolean isInPart = context.committed().isGenerated()
         && !differences.isManualChange()
-        && differences.all().stream().noneMatch(each -> each.object().startsWith("StatefulSet "));
+        && differences.all().stream().noneMatch(each -> each.kind().equals("StatefulSet"));
     if (!configuration.isEmpty() && (!victims.isEmpty() || isInPart)) {
       String apply = GitOps.of(context.live())
           .map(each -> each.sync() + ". If that fails, " + each.describe() + " shows why")
@@ -47,8 +47,7 @@ record DriftProblems(StatusContext context, Differences differences) {
                   .effect("cannot start with it, nor can any other pod that restarts"));
     }
     boolean isMentioned = failing.stream()
-        .anyMatch(problem ->
-            differences.all().stream().anyMatch(each -> each.isMentionedIn(problem.what())));
+        .anyMatch(problem -> differences.all().stream().anyMatch(each -> each.isQuotedBy(problem)));
     return isMentioned ? remaining(List.of()) : Optional.empty();
   }
 
@@ -89,17 +88,13 @@ record DriftProblems(StatusContext context, Differences differences) {
     List<FieldDifference> immutable =
         differences.all().stream().filter(FieldDifference::isImmutable).toList();
     if (!immutable.isEmpty()) {
-      String workloads = immutable.stream()
-          .map(each -> each.object().substring("StatefulSet ".length()))
-          .distinct()
-          .collect(Collectors.joining(" "));
+      String workloads =
+          immutable.stream().map(FieldDifference::name).distinct().collect(Collectors.joining(" "));
       return Optional.of(withDifferences(
           Causes.of(context, "immutable field", first(immutable), workloads), immutable));
     }
     List<FieldDifference> remaining = differences.all().stream()
-        .filter(each -> reported.stream()
-            .map(Problem::what)
-            .noneMatch(what -> what.contains(each.object()) && what.contains(each.field())))
+        .filter(each -> reported.stream().noneMatch(problem -> problem.explains(each)))
         .toList();
     if (remaining.isEmpty()) {
       return Optional.empty();

@@ -62,8 +62,42 @@ record ErrorContext(StatusContext context, PodState pod, String container) {
       case "option" -> option(argument);
       case "credentials" -> credentials();
       case "secret" -> secretKeys();
+      case "cordoned" -> cordoned().isEmpty() ? "<node>" : String.join(" ", cordoned());
+      case "cordonedSubject" -> Placeholders.subject(cordoned(), "is", "are");
+      case "file" -> fileOnNode(argument);
       default -> context.placeholderValue(word);
     };
+  }
+
+  /** Returns the cordoned Kubernetes nodes that the pod's volume allows it to run on. */
+  private List<String> cordoned() {
+    Optional<String> own = context.nodeOf(pod);
+    return context.nodes().cordoned().stream()
+        .filter(node -> own.orElse(node).equals(node))
+        .toList();
+  }
+
+  /**
+   * Describes where a file of the container is on its Kubernetes node, since exec needs a running
+   * container.
+   */
+  private String fileOnNode(String file) {
+    String node = context.nodeOf(pod).map("node "::concat).orElse("its node");
+    List<Container.Mount> mounts = context
+        .committed()
+        .node(pod.name())
+        .map(each -> each.container().mounts())
+        .orElse(List.of());
+    for (Container.Mount mount : mounts) {
+      Optional<String> directory = context
+          .live()
+          .find("PersistentVolumeClaim", mount.volume() + "-" + pod.name())
+          .flatMap(context.nodes()::directoryOf);
+      if (file.startsWith(mount.path() + "/") && directory.isPresent()) {
+        return directory.get() + file.substring(mount.path().length()) + " on " + node;
+      }
+    }
+    return "the file in the volume of " + pod.name() + " on " + node;
   }
 
   String image() {

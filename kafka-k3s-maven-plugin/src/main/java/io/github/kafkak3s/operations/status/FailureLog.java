@@ -223,6 +223,15 @@ final class FailureLog {
     return entry.matches() ? entry.group(1) : "";
   }
 
+  /** Returns whether the broker has found that its previous process did not shut down cleanly. */
+  boolean isRecovering() {
+    return lines.stream().anyMatch(line -> line.contains("no clean shutdown file was found"));
+  }
+
+  boolean hasLine(String line) {
+    return lines.contains(line);
+  }
+
   /** Returns whether Kafka has started. */
   boolean hasStarted() {
     return startLine().isPresent();

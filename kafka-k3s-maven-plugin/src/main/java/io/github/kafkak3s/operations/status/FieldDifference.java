@@ -1,14 +1,30 @@
 package io.github.kafkak3s.operations.status;
 
+import io.github.kafkak3s.manifests.objects.K8sObject;
+
 /**
  * A field whose live value differs from its committed value.
  *
- * @param object the object's kind and name, for example {@code StatefulSet kafka}
+ * @param kind the object's kind, for example {@code StatefulSet}
+ * @param name the object's name
  * @param field the field path, for example {@code replicas}; empty if the object does not exist
  * @param live the live value; empty if it is long or may be secret
  * @param committed the committed value; empty if it is long or may be secret
  */
-record FieldDifference(String object, String field, String live, String committed) {
+record FieldDifference(String kind, String name, String field, String live, String committed) {
+  static FieldDifference missing(K8sObject object) {
+    return new FieldDifference(object.kind(), object.name(), "", "", "");
+  }
+
+  /** Returns the object's kind and name, for example {@code StatefulSet kafka}. */
+  String object() {
+    return kind + " " + name;
+  }
+
+  boolean isSameField(FieldDifference other) {
+    return kind.equals(other.kind) && name.equals(other.name) && field.equals(other.field);
+  }
+
   /** Describes the difference, for example {@code replicas is 2, committed is 3}. */
   String text() {
     if (field.isEmpty()) {
@@ -25,15 +41,17 @@ record FieldDifference(String object, String field, String live, String committe
 
   /** Returns whether this is an immutable StatefulSet field. */
   boolean isImmutable() {
-    return object.startsWith("StatefulSet ")
+    return kind.equals("StatefulSet")
         && (field.startsWith("volumeClaimTemplates")
             || field.startsWith("selector")
             || field.equals("serviceName")
             || field.equals("podManagementPolicy"));
   }
 
-  /** Returns whether a text mentions the live value or the name of the setting. */
-  boolean isMentionedIn(String text) {
-    return live.length() > 3 && text.contains(live) || field.contains(".") && text.contains(field);
+  /** Returns whether the cause of a problem quotes the live value or the name of the setting. */
+  boolean isQuotedBy(Problem problem) {
+    return problem.facts().quoted().stream()
+        .anyMatch(text -> live.length() > 3 && text.contains(live)
+            || field.contains(".") && text.contains(field));
   }
 }

@@ -54,6 +54,8 @@ record FinalizerProblems(StatusContext context) {
         .findFirst()
         .map(finalizer -> Causes.of(
                 context, "finalizer", object.kind(), object.name(), finalizer, loss, kind)
-            .of(owner(object).stream().toList()));
+            .of(owner(object).stream().toList()))
+        .map(problem ->
+            object.is("PersistentVolumeClaim") ? problem.with(Trait.REPLACES_DISK) : problem);
   }
 }

@@ -2,23 +2,24 @@ package io.github.kafkak3s.operations.status;
 
 import io.github.kafkak3s.core.diagnostics.Severity;
 import io.github.kafkak3s.manifests.ManifestModel;
-import io.github.kafkak3s.manifests.ToolCommands;
 import io.github.kafkak3s.manifests.nodes.KafkaNode;
 import io.github.kafkak3s.manifests.objects.K8sObject;
-import io.github.kafkak3s.operations.status.KafkaState.Partition;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
-import java.util.TreeSet;
 import java.util.function.Function;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
 
 /** Reports Kafka problems that are not visible in the pod status. */
 record KafkaProblems(
-    StatusContext context, KafkaState kafka, Differences differences, Controllers controllers) {
+    StatusContext context,
+    KafkaState kafka,
+    Differences differences,
+    Controllers controllers,
+    MoveProblems moves) {
 
   /** Returns the reason why clients cannot connect, such as an expired certificate. */
   Optional<Problem> clientConnectionProblem() {
@@ -90,7 +91,12 @@ record KafkaProblems(
     List<Problem> problems = new ArrayList<>();
     quorum(starting).ifPresent(problems::add);
     scaleUpInProgress().ifPresentOrElse(problems::add, () -> problems.addAll(options()));
-    unavailable("offline", each -> !each.hasLeader(), Partition::candidates, starting)
+    moves.onlyOnRemovedBrokers().ifPresent(problems::add);
+    unavailable(
+            "offline",
+            each -> !each.hasLeader() && !moves.needsRevert(each),
+            Partition::candidates,
+            starting)
         .ifPresent(problems::add);
     unavailable("read-only", Partition::isReadOnly, Partition::outOfSync, starting)
         .ifPresent(problems::add);
@@ -102,16 +108,15 @@ record KafkaProblems(
       Predicate<Partition> wanted,
       Function<Partition, List<Integer>> brokers,
       List<String> starting) {
-    Map<String, Partition> partitions = kafka.partitions(wanted);
+    List<Partition> partitions = kafka.partitions(wanted);
     if (partitions.isEmpty()) {
       return Optional.empty();
     }
     List<String> names = names(partitions, brokers);
-    boolean isSingle = partitions.values().stream().anyMatch(each -> each.replicas() == 1);
-    boolean isTight =
-        partitions.values().stream().anyMatch(each -> each.replicas() == each.minimum());
+    boolean isSingle = partitions.stream().anyMatch(each -> each.factor() == 1);
+    boolean isTight = partitions.stream().anyMatch(each -> each.factor() == each.minimum());
     Problem problem = Causes.of(
-            context, cause, Phrase.of(List.copyOf(partitions.keySet())), Phrase.of(names))
+            context, cause, Phrase.of(Partition.names(partitions)), Phrase.of(names))
         .rule(isSingle ? "KK3503" : isTight ? "KK3501" : "");
     return Optional.of(
         starting.containsAll(names)
@@ -134,7 +139,7 @@ record KafkaProblems(
     if (kafka.leader().isEmpty() || !(lacksVoters() || isCopying && replicatesTopics())) {
       return Optional.empty();
     }
-    int single = kafka.partitions(each -> each.replicas() == 1).size();
+    int single = kafka.partitions(each -> each.factor() == 1).size();
     List<K8sObject> provisioners = context.committed().provisioners();
     String provisioner = provisioners.isEmpty() ? "" : provisioners.get(0).name();
     return Optional.of(Causes.of(
@@ -170,10 +175,12 @@ record KafkaProblems(
    */
   List<Problem> outOfSyncBrokers() {
     Map<Integer, Integer> numbers = new TreeMap<>();
-    for (Partition each : kafka.underReplicated().values()) {
+    for (Partition each : kafka.underReplicated()) {
       each.outOfSync().forEach(id -> numbers.merge(id, 1, Integer::sum));
     }
     List<Problem> problems = new ArrayList<>();
+    // The provisioner replaces the replicas of these brokers, which is reported as a move.
+    numbers.keySet().removeAll(moves.moves().declared().removed());
     numbers.forEach((id, number) -> {
       String of = number + " of " + kafka.partitions().size() + " partitions";
       String pod = context.committed().nameOf(id);
@@ -189,10 +196,10 @@ record KafkaProblems(
   }
 
   private List<String> names(
-      Map<String, Partition> partitions, Function<Partition, List<Integer>> brokers) {
-    TreeSet<Integer> ids = new TreeSet<>();
-    partitions.values().forEach(each -> ids.addAll(brokers.apply(each)));
-    return ids.stream().map(context.committed()::nameOf).toList();
+      List<Partition> partitions, Function<Partition, List<Integer>> brokers) {
+    return context
+        .committed()
+        .namesOf(partitions.stream().flatMap(each -> brokers.apply(each).stream()));
   }
 
   /**
@@ -233,7 +240,7 @@ record KafkaProblems(
   }
 
   List<Problem> slow() {
-    return kafka.notQueried().equals(KafkaState.SLOW)
+    return kafka.isSlow()
         ? List.of(
             Causes.of(context, "slow", controllers.all().stream().findFirst().orElse("")))
         : List.of();
@@ -261,16 +268,14 @@ record KafkaProblems(
         .map(committed -> Problem.warning(option.name() + " is " + option.value()
                 + " in the running cluster, committed is " + committed
                 + ": the metadata of Kafka overrides the manifests")
-            .help("run " + alter(node, option, committed))
+            .help("run " + alter(option, committed))
             .rule(option.name().equals("min.insync.replicas") ? "KK9510" : ""));
   }
 
-  private String alter(KafkaNode node, LiveOption option, String value) {
+  private String alter(LiveOption option, String value) {
     String arguments = "--alter --entity-type brokers"
         + (option.broker().isEmpty() ? " --entity-default" : " --entity-name " + option.broker())
         + " --add-config " + option.name() + "=" + value;
-    return context.committed().isGenerated()
-        ? ToolCommands.of(context.committed().bundle(), node).run("kafka-configs", "", arguments)
-        : "kafka-configs " + arguments;
+    return context.committed().tool("kafka-configs", "", arguments);
   }
 }

@@ -7,11 +7,13 @@ import io.github.kafkak3s.operations.kubectl.ToolPod;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
+import java.util.regex.Pattern;
 
 /** Queries Kafka by running a single program in a broker pod. */
 record KafkaTools(CommittedManifests committed, ClusterQueries queries) {
-  /** The error that the API server returns if it cannot connect to the kubelet. */
-  private static final String NO_CONNECTION = "error dialing backend";
+  /** The API server's errors if it cannot connect to the kubelet, which vary by release. */
+  private static final Pattern NO_CONNECTION =
+      Pattern.compile("error dialing backend|error sending request: ");
 
   /**
    * Queries the serving brokers in turn until one responds, because a broker may have just failed.
@@ -39,7 +41,7 @@ record KafkaTools(CommittedManifests committed, ClusterQueries queries) {
       if (!answer.isEmpty() || answer.isTimeout() || answer.error().contains("orbidden")) {
         break;
       }
-      if (answer.error().contains(NO_CONNECTION)) {
+      if (NO_CONNECTION.matcher(answer.error()).find()) {
         unreachable.put(pod.pod(), answer.lastError());
       }
     }

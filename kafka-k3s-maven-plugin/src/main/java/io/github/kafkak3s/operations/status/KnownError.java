@@ -54,9 +54,7 @@ record KnownError(Pattern pattern, YamlNode row) {
             .map(Problem::printable)
             .toList();
         String what = error.row.textAt("what");
-        return Optional.of(Problem.error(expand(what.isEmpty() ? "{message}" : what, values, words))
-            .help(expand(error.row.textAt("help"), values, words))
-            .rule(error.row.textAt("rule")));
+        return Optional.of(problem(what.isEmpty() ? "{message}" : what, error.row, values, words));
       }
     }
     return Optional.empty();
@@ -72,6 +70,25 @@ record KnownError(Pattern pattern, YamlNode row) {
         .findFirst()
         .map(each -> each.row.textAt("passes").equals("true"))
         .orElse(true);
+  }
+
+  /** Returns the error for a row of either table, given the template of its cause. */
+  static Problem problem(String what, YamlNode row, List<?> values, UnaryOperator<String> words) {
+    String help = row.textAt("help");
+    return Problem.error(expand(what, values, words))
+        .help(expand(help, values, words))
+        .rule(row.textAt("rule"))
+        .quoting(PLACEHOLDER
+            .matcher(what)
+            .results()
+            .map(each -> expand(each.group(), values, words))
+            .toList())
+        .with(row.textsAt("traits").stream().map(Trait::valueOf))
+        .with(PLACEHOLDER
+            .matcher(help)
+            .results()
+            .filter(each -> each.group(1) != null)
+            .flatMap(each -> Trait.ofPlaceholder(each.group(1).split(" ")[0])));
   }
 
   /** Expands {@code $1} to {@code $9} and the {@code {placeholders}} in a template. */

@@ -4,6 +4,7 @@ import io.github.kafkak3s.core.kubernetes.Quantity;
 import io.github.kafkak3s.core.yaml.YamlNode;
 import io.github.kafkak3s.manifests.objects.K8sObject;
 import io.github.kafkak3s.manifests.objects.PersistentVolume;
+import java.util.Collections;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
@@ -82,5 +83,44 @@ record KubernetesNodes(LiveObjects objects) {
     return volume.isPresent()
         ? new PersistentVolume(volume.get()).host()
         : Optional.ofNullable(claim.annotations().get(SELECTED));
+  }
+
+  /** Returns the directory of a PVC's volume on its Kubernetes node, if the volume is local. */
+  Optional<String> directoryOf(K8sObject claim) {
+    return objects
+        .find("PersistentVolume", claim.node().textAt("spec", "volumeName"))
+        .map(volume -> volume.node().textAt("spec", "local", "path")
+            + volume.node().textAt("spec", "hostPath", "path"))
+        .filter(path -> !path.isEmpty());
+  }
+
+  /** Returns the ready Kubernetes node that is the same machine as a node that is down. */
+  Optional<String> newName(String name) {
+    return objects.find("Node", name).stream()
+        .flatMap(old -> objects.ofKind("Node").stream()
+            .filter(other -> PodState.is(other, "Ready") && isSameMachine(old, other)))
+        .map(K8sObject::name)
+        .filter(other -> !other.equals(name))
+        .findFirst();
+  }
+
+  /**
+   * Machines cloned from one image share their machine id, so the address or the hardware's UUID
+   * must match as well.
+   */
+  private static boolean isSameMachine(K8sObject one, K8sObject other) {
+    Predicate<String> shares = field -> {
+      String value = one.node().textAt("status", "nodeInfo", field);
+      return !value.isEmpty() && value.equals(other.node().textAt("status", "nodeInfo", field));
+    };
+    return shares.test("machineID")
+        && (shares.test("systemUUID") || !Collections.disjoint(addresses(one), addresses(other)));
+  }
+
+  private static List<String> addresses(K8sObject node) {
+    return node.node().itemsAt("status", "addresses").stream()
+        .filter(each -> each.textAt("type").equals("InternalIP"))
+        .map(each -> each.textAt("address"))
+        .toList();
   }
 }

@@ -53,6 +53,10 @@ record MissingObjectProblems(StatusContext context) {
   }
 
   Problem object(String kind, String name) {
+    return cause(kind, name).explaining(kind, name, "");
+  }
+
+  private Problem cause(String kind, String name) {
     if (exists(kind, name)) {
       return Causes.of(context, "exists by now", kind, name);
     }

@@ -20,7 +20,8 @@ record MissingPodProblems(StatusContext context) {
     if (wanted == 0 && context.committed().replicas(committed, workload) > 0) {
       String effect =
           context.committed().kafka().contains(committed) ? ", so that Kafka does not run" : "";
-      return Optional.of(Causes.of(context, "scaled to 0", workload.displayName(), effect));
+      return Optional.of(Causes.of(context, "scaled to 0", workload.displayName(), effect)
+          .explaining(workload.kind(), workload.name(), "replicas"));
     }
     List<PodState> pods = context.live().podsOf(workload);
     if (pods.size() >= wanted) {

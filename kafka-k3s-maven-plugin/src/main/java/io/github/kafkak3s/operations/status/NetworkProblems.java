@@ -12,6 +12,7 @@ import io.github.kafkak3s.manifests.ManifestModel;
 import io.github.kafkak3s.manifests.PolicyView;
 import io.github.kafkak3s.manifests.PolicyView.Block;
 import io.github.kafkak3s.manifests.files.ManifestSet;
+import io.github.kafkak3s.manifests.nodes.KafkaCluster;
 import io.github.kafkak3s.manifests.nodes.KafkaNode;
 import io.github.kafkak3s.manifests.objects.K8sObject;
 import io.github.kafkak3s.manifests.objects.Service;
@@ -127,11 +128,10 @@ record NetworkProblems(StatusContext context) {
    */
   private boolean isClient(PodState pod, Service service, List<K8sObject> others) {
     String name = context.committed().name().replaceFirst(".*/", "");
-    String users = name + "-user-";
+    String users = context.committed().userSecretPrefix();
     boolean isHere = isInKafkaNamespace(pod.object());
     boolean isOurSecret = isHere
-        || others.stream()
-            .noneMatch(each -> name.equals(each.labels().get(CommittedManifests.CLUSTER)));
+        || others.stream().noneMatch(each -> name.equals(each.labels().get(KafkaCluster.LABEL)));
     String domain =
         "(\\." + Pattern.quote(namespace()) + "(\\.svc[\\w.-]*)?)" + (isHere ? "?" : "");
     Pattern address =

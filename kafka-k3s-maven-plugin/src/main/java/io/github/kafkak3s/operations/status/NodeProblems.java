@@ -4,6 +4,7 @@ import io.github.kafkak3s.core.diagnostics.Severity;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.TreeMap;
 import java.util.function.Predicate;
 
@@ -18,7 +19,10 @@ record NodeProblems(StatusContext context, KafkaState kafka) {
         notReady(pod -> context.nodeOf(pod).map(context.nodes()::isDown).orElse(false)
             || isOnUnresponsiveNode(pod));
     for (String node : List.copyOf(down.keySet())) {
-      if (down.get(node).stream().allMatch(this::isInSync)) {
+      Optional<String> newName = context.nodes().newName(node);
+      if (newName.isPresent()) {
+        problems.add(Causes.of(context, "renamed node", node, newName.get()).of(down.remove(node)));
+      } else if (down.get(node).stream().allMatch(this::isInSync)) {
         problems.add(Causes.of(context, "silent K3s", node)
             .of(down.remove(node))
             .seen(context.nodes().readyMessage(node)));
@@ -51,12 +55,16 @@ record NodeProblems(StatusContext context, KafkaState kafka) {
    * a failed node.
    */
   private List<Problem> unreachable() {
-    return context.pods().stream()
-        .filter(pod -> kafka.unreachable().containsKey(pod.name()))
-        .map(pod -> Causes.of(context, "unreachable node", pod.nodeName())
-            .of(List.of(pod.name()))
-            .seen(kafka.unreachable().get(pod.name())))
-        .toList();
+    List<PodState> pods = context.pods(pod -> kafka.unreachable().containsKey(pod.name()));
+    if (pods.isEmpty()) {
+      return List.of();
+    }
+    List<String> nodes =
+        pods.stream().map(PodState::nodeName).distinct().sorted().toList();
+    String subject = Placeholders.subject(nodes, "does", "do");
+    return List.of(Causes.of(context, "unreachable node", subject)
+        .of(PodState.names(pods))
+        .seen(pods.stream().map(pod -> kafka.unreachable().get(pod.name()))));
   }
 
   private List<Problem> evicting() {

@@ -164,8 +164,8 @@ final class ObjectComparison {
     if (PARTS.contains(path.get(0)) && !path.get(0).equals("spec")) {
       steps.remove(0);
     }
-    found.add(
-        new FieldDifference(committed.displayName(), String.join(".", steps), live, expected));
+    found.add(new FieldDifference(
+        committed.kind(), committed.name(), String.join(".", steps), live, expected));
   }
 
   private static List<String> with(List<String> path, String step) {

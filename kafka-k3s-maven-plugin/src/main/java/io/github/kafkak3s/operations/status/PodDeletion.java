@@ -2,7 +2,6 @@ package io.github.kafkak3s.operations.status;
 
 import io.github.kafkak3s.manifests.nodes.KafkaNode;
 import io.github.kafkak3s.manifests.objects.K8sObject;
-import io.github.kafkak3s.operations.status.KafkaState.Partition;
 import java.time.Instant;
 import java.util.Comparator;
 import java.util.List;
@@ -40,18 +39,10 @@ record PodDeletion(StatusContext context) {
    * is still needed.
    */
   String deleteWithDisk(PodState pod) {
-    List<String> only =
-        partitions(pod, (each, id) -> each.replicas() == 1 && each.inSync().contains(id));
-    if (!only.isEmpty() && pod.isServing()) {
-      return "first move the only replica of " + Phrase.of(only)
-          + " to another broker with kafka-reassign-partitions, and run this goal again";
-    }
-    List<String> last = partitions(pod, (each, id) -> each.candidates().equals(List.of(id)));
-    if (!last.isEmpty()) {
-      return waitAdvice(pod, "the last in-sync replica of " + Phrase.of(last) + " is lost");
-    }
-    if (pod.isServing() && isBroker(pod) && context.kafka().leader().isEmpty()) {
-      return waitAdvice(pod, "the last in-sync replica of a partition may be lost");
+    DiskDeletion disk = new DiskDeletion(context);
+    Optional<String> obstacle = disk.obstacle(pod);
+    if (obstacle.isPresent()) {
+      return obstacle.get();
     }
     List<String> claims = context
         .claimsOf(pod)
@@ -61,7 +52,7 @@ record PodDeletion(StatusContext context) {
     String first = claims.isEmpty() ? "" : claims(claims) + " --wait=false; ";
     return deletionImpact(pod)
         .map(loss -> waitAdvice(pod, loss))
-        .orElse("run " + first + delete(List.of(pod)));
+        .orElse("run " + first + delete(List.of(pod)) + disk.warning(List.of(pod.name())));
   }
 
   /**
@@ -106,8 +97,9 @@ record PodDeletion(StatusContext context) {
   }
 
   /**
-   * Returns the remaining steps after a certificate has expired. Kafka cannot start with an expired
-   * certificate, so only processes that started before the expiry use it.
+   * Returns the remaining steps after a certificate has expired. A broker cannot start with an
+   * expired certificate, but a dedicated controller can, so it may use that certificate until a
+   * broker has started again.
    */
   String afterExpiry(Optional<Instant> expiry) {
     boolean isRenewed = context
@@ -119,8 +111,14 @@ record PodDeletion(StatusContext context) {
           + CertificateProblems.NO_RESTART;
     }
     Instant end = expiry.orElse(Instant.MAX);
-    List<PodState> old =
-        context.pods(pod -> pod.runningSince().filter(end::isAfter).isPresent());
+    Instant renewed = context.pods(pod -> isBroker(pod) && pod.isServing()).stream()
+        .flatMap(pod -> pod.runningSince().stream())
+        .filter(end::isBefore)
+        .min(Comparator.naturalOrder())
+        .orElse(Instant.MAX);
+    List<PodState> old = context.pods(pod -> pod.runningSince()
+        .filter(start -> start.isBefore(isBroker(pod) ? end : renewed))
+        .isPresent());
     return isRenewed
         ? "the Secret is renewed; " + restartTogether(old)
         : "renew it, then "
@@ -157,7 +155,9 @@ record PodDeletion(StatusContext context) {
     return workload.stream()
         .flatMap(each -> context.live().podsOf(each).stream())
         .max(Comparator.comparing(PodState::ordinal))
-        .filter(last -> last.isReady() && problem.help().contains(CommittedManifests.APPLY_EDIT))
+        .filter(last -> last.isReady()
+            && problem.has(Trait.EDITS_MANIFESTS)
+            && context.committed().isGenerated())
         .flatMap(last -> deletionImpact(last)
             .map(loss -> problem.help(problem.help() + ". The rolling update stops " + last.name()
                 + " first, and until it is back " + loss)))
@@ -250,8 +250,8 @@ record PodDeletion(StatusContext context) {
 
   private List<String> partitions(PodState pod, BiPredicate<Partition, Integer> withBroker) {
     return context.committed().nodeId(pod.name()).stream()
-        .flatMap(
-            id -> context.kafka().partitions(each -> withBroker.test(each, id)).keySet().stream())
+        .flatMap(id -> context.kafka().partitions(each -> withBroker.test(each, id)).stream())
+        .map(Partition::name)
         .toList();
   }
 
@@ -259,7 +259,7 @@ record PodDeletion(StatusContext context) {
     return context.committed().node(pod.name()).filter(KafkaNode::isBroker).isPresent();
   }
 
-  private static String waitAdvice(PodState pod, String loss) {
+  static String waitAdvice(PodState pod, String loss) {
     return "leave " + pod.name() + " alone for now, and run this goal again. If it stops, " + loss;
   }
 

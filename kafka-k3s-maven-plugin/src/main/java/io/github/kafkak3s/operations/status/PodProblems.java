@@ -6,6 +6,7 @@ import io.github.kafkak3s.operations.status.ContainerState.Termination;
 import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.Stream;
 
 /** Explains why a pod is not ready by finding the first startup step that fails. */
 record PodProblems(StatusContext context) {
@@ -64,7 +65,8 @@ record PodProblems(StatusContext context) {
       return Optional.empty();
     }
     Problem problem = new ProcessProblems(context).failed(pod, container, end);
-    boolean isReplaced = FailureLog.isTlsError(problem.what() + problem.seen())
+    boolean isReplaced = Stream.concat(problem.facts().quoted().stream(), problem.seen().stream())
+            .anyMatch(FailureLog::isTlsError)
         && context.hasNewerCertificate(pod, end);
     if (!problem.rule().equals(CertificateProblems.UNUSABLE) && !isReplaced) {
       return Optional.of(problem);

@@ -5,6 +5,8 @@ import io.github.kafkak3s.core.diagnostics.Texts;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Set;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
@@ -16,6 +18,7 @@ import java.util.stream.Stream;
  * @param seen the Kubernetes or Kafka messages that are evidence of the problem
  * @param help the suggested fix
  * @param rule the id of the rule that detects the cause at build time, or empty
+ * @param facts the data for decisions about this problem, which never depend on its wording
  */
 public record Problem(
     Severity severity,
@@ -24,8 +27,19 @@ public record Problem(
     String effect,
     List<String> seen,
     String help,
-    String rule) {
+    String rule,
+    Facts facts) {
   private static final int MAX_LENGTH = 400;
+
+  /**
+   * The machine-readable part of a problem.
+   *
+   * @param quoted the names, values and third-party messages that the cause quotes
+   * @param drift the differences from the committed manifests that the problem accounts for
+   */
+  record Facts(Set<Trait> traits, List<String> quoted, List<FieldDifference> drift) {
+    static final Facts NONE = new Facts(Set.of(), List.of(), List.of());
+  }
 
   public Problem {
     pods = List.copyOf(pods);
@@ -33,7 +47,7 @@ public record Problem(
   }
 
   static Problem error(String what) {
-    return new Problem(Severity.ERROR, what, List.of(), "", List.of(), "", "");
+    return new Problem(Severity.ERROR, what, List.of(), "", List.of(), "", "", Facts.NONE);
   }
 
   static Problem warning(String what) {
@@ -53,7 +67,7 @@ public record Problem(
   }
 
   Problem withSeverity(Severity other) {
-    return new Problem(other, what, pods, effect, seen, help, rule);
+    return new Problem(other, what, pods, effect, seen, help, rule, facts);
   }
 
   /**
@@ -61,7 +75,7 @@ public record Problem(
    * "cannot start")}.
    */
   Problem of(List<String> names, String newEffect) {
-    return new Problem(severity, what, names, newEffect, seen, help, rule);
+    return new Problem(severity, what, names, newEffect, seen, help, rule, facts);
   }
 
   Problem of(List<String> names) {
@@ -95,7 +109,7 @@ public record Problem(
         more.add(shown);
       }
     }
-    return new Problem(severity, what, pods, effect, more, help, rule);
+    return new Problem(severity, what, pods, effect, more, help, rule, facts);
   }
 
   Problem seen(Stream<String> messages) {
@@ -103,11 +117,47 @@ public record Problem(
   }
 
   Problem help(String todo) {
-    return new Problem(severity, what, pods, effect, seen, todo, rule);
+    return new Problem(severity, what, pods, effect, seen, todo, rule, facts);
   }
 
   Problem rule(String id) {
-    return new Problem(severity, what, pods, effect, seen, help, id);
+    return new Problem(severity, what, pods, effect, seen, help, id, facts);
+  }
+
+  boolean has(Trait trait) {
+    return facts.traits().contains(trait);
+  }
+
+  /** Returns a copy with additional traits. */
+  Problem with(Stream<Trait> more) {
+    Set<Trait> traits = Stream.concat(facts.traits().stream(), more).collect(Collectors.toSet());
+    return with(new Facts(traits, facts.quoted(), facts.drift()));
+  }
+
+  Problem with(Trait trait) {
+    return with(Stream.of(trait));
+  }
+
+  private Problem with(Facts other) {
+    return new Problem(severity, what, pods, effect, seen, help, rule, other);
+  }
+
+  Problem quoting(List<String> values) {
+    return with(new Facts(facts.traits(), values, facts.drift()));
+  }
+
+  /**
+   * Returns a copy that accounts for a difference from the committed manifests.
+   *
+   * @param field the path of the field; empty for an object that does not exist
+   */
+  Problem explaining(String kind, String name, String field) {
+    return with(new Facts(
+        facts.traits(), facts.quoted(), List.of(new FieldDifference(kind, name, field, "", ""))));
+  }
+
+  boolean explains(FieldDifference difference) {
+    return facts.drift().stream().anyMatch(difference::isSameField);
   }
 
   /** Makes a line safe to print by escaping control characters and truncating it. */

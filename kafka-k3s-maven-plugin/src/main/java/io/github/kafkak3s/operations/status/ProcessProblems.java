@@ -16,7 +16,6 @@ record ProcessProblems(StatusContext context) {
   private static final int CONNECT_MINUTES = 3;
 
   static final String KILLED_BY_PROBE = "KK7001";
-  static final String PROBE_TIMEOUT_MESSAGE = "Kafka runs, but responds too late to its probe";
 
   private static final Pattern COPYING =
       Pattern.compile("\\S+ copies ([0-9]+ of [0-9]+ partitions)");
@@ -84,13 +83,11 @@ record ProcessProblems(StatusContext context) {
    */
   Problem explained(PodState pod, String container, String reason, String effect, String log) {
     String text = effect + Problem.printable(reason.replaceFirst("^requirement failed: ", ""));
-    String help = namesOption(pod, reason)
-        ? context.committed().correctionHelp("the option (config)", "the option")
-        : "read the whole log: "
-            + context.kubectl(log + pod.name() + (container.isEmpty() ? "" : " -c " + container));
+    String arguments = log + pod.name() + (container.isEmpty() ? "" : " -c " + container);
+    String unknown = namesOption(pod, reason) ? "wrong setting" : "unknown error";
     return service(reason)
         .or(() -> new ErrorContext(context, pod, container).explain("kafka", reason, text))
-        .orElse(Problem.error(text).help(help))
+        .orElseGet(() -> Causes.of(context, unknown, text, arguments))
         .seen(reason);
   }
 
@@ -145,7 +142,7 @@ record ProcessProblems(StatusContext context) {
       return running(pod, container, warning.get()).withSeverity(Severity.ERROR);
     }
     if (!log.hasStarted()) {
-      return Causes.of(context, "Kafka starts", pod.name())
+      return Causes.of(context, log.isRecovering() ? "Kafka recovers" : "Kafka starts", pod.name())
           .withSeverity(
               context.isOlder(container.runningSince(), 15) ? Severity.WARNING : Severity.INFO);
     }
@@ -186,9 +183,7 @@ record ProcessProblems(StatusContext context) {
       return Causes.of(context, "out of sync", pod.name(), copying.group(1));
     }
     if (isProbeTimeout(probe)) {
-      return Problem.warning(PROBE_TIMEOUT_MESSAGE)
-          .seen(probe)
-          .help("check whether its node is busy: kubectl top nodes");
+      return Causes.of(context, "probe timeout").seen(probe);
     }
     Matcher silent = NO_RESPONSE.matcher(probe.message());
     return silent.find()

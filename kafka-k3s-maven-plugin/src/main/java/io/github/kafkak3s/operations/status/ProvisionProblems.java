@@ -5,6 +5,7 @@ import io.github.kafkak3s.operations.status.ContainerState.Termination;
 import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.Collectors;
 
 /** Reports failures to provision the committed topics and users. */
 record ProvisionProblems(StatusContext context) {
@@ -13,6 +14,22 @@ record ProvisionProblems(StatusContext context) {
         .flatMap(each -> context.live().find(each).stream())
         .flatMap(each -> of(each).stream())
         .toList();
+  }
+
+  /** Returns whether the provisioner has applied the topics and users that it was started with. */
+  boolean hasApplied() {
+    return context.committed().provisioners().stream()
+        .allMatch(each -> Rollout.isDone(context.live(), each));
+  }
+
+  /** Returns the commands that make the provisioner run again. */
+  String rerun() {
+    return context.committed().provisioners().stream()
+        .map(each -> each.is("Job")
+            ? context.kubectl("delete job " + each.name()) + "; "
+                + context.committed().applyCommand()
+            : new PodDeletion(context).restart(each))
+        .collect(Collectors.joining("; "));
   }
 
   private Optional<Problem> of(K8sObject live) {

@@ -13,16 +13,15 @@ import java.util.Optional;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
 
-/** Waits for the rollout of the committed manifests. */
-public record Rollout(
-    CommittedManifests committed,
-    Supplier<QueryResult> objects,
-    Consumer<String> progress,
-    Clock clock) {
+/** Waits for the rollout of the committed manifests, and for the partition moves that follow. */
+public final class Rollout {
   private static final Duration PAUSE = Duration.ofSeconds(5);
 
+  /** Each query of Kafka starts a JVM in a broker pod, and a move can take hours. */
+  private static final Duration MOVE_PAUSE = Duration.ofSeconds(15);
+
   /** A clock that tests can replace. The timeout includes the time spent querying the cluster. */
-  public interface Clock {
+  interface Clock {
     Instant now();
 
     void sleep(Duration duration) throws InterruptedException;
@@ -40,9 +39,28 @@ public record Rollout(
     }
   };
 
+  private final CommittedManifests committed;
+  private final Supplier<QueryResult> objects;
+  private final Supplier<KafkaState> kafka;
+  private final Consumer<String> progress;
+  private final Clock clock;
+
+  Rollout(
+      CommittedManifests committed,
+      Supplier<QueryResult> objects,
+      Supplier<KafkaState> kafka,
+      Consumer<String> progress,
+      Clock clock) {
+    this.committed = committed;
+    this.objects = objects;
+    this.kafka = kafka;
+    this.progress = progress;
+    this.clock = clock;
+  }
+
   /** Creates a rollout watcher that reports each state change to {@code progress}. */
   public Rollout(CommittedManifests committed, ClusterQueries queries, Consumer<String> progress) {
-    this(committed, queries::objects, progress, SYSTEM);
+    this(committed, queries::objects, new KafkaTools(committed, queries)::query, progress, SYSTEM);
   }
 
   /**
@@ -56,6 +74,10 @@ public record Rollout(
     String before = "";
     while (true) {
       List<String> missing = missing(before.isEmpty());
+      Duration pause = missing.isEmpty() ? MOVE_PAUSE : PAUSE;
+      if (missing.isEmpty()) {
+        missing = unfinishedMove().stream().toList();
+      }
       String now = missing.isEmpty()
           ? committed.name() + ": rolled out"
           : "Waiting for " + Phrase.of(missing);
@@ -63,11 +85,11 @@ public record Rollout(
         progress.accept(now);
       }
       before = now;
-      if (missing.isEmpty() || !clock.now().plus(PAUSE).isBefore(end)) {
+      if (missing.isEmpty() || !clock.now().plus(pause).isBefore(end)) {
         return missing.isEmpty();
       }
       try {
-        clock.sleep(PAUSE);
+        clock.sleep(pause);
       } catch (InterruptedException e) {
         Thread.currentThread().interrupt();
         return false;
@@ -107,11 +129,43 @@ public record Rollout(
     }
     if (missing.isEmpty()) {
       committed.provisioners().stream()
-          .filter(each -> !(each.is("Job") ? isFinished(live, each) : isRolledOut(live, each)))
+          .filter(each -> !isDone(live, each))
           .map(K8sObject::displayName)
           .forEach(missing::add);
     }
     return missing;
+  }
+
+  /**
+   * Describes the moves that are left. A move that needs the user is not waited for; {@link Status}
+   * reports it.
+   */
+  private Optional<String> unfinishedMove() {
+    if (committed.kafka().stream().allMatch(each -> Workload.isStopped(each.object()))) {
+      return Optional.empty();
+    }
+    KafkaState state = kafka.get();
+    Moves moves = new Moves(committed, state);
+    if (!state.topics().isKnown()) {
+      // Without the pods/exec permission Kafka never answers, and only a drain is worth failing
+      // for.
+      boolean isNeeded =
+          state.isSlow() || state.isLeaderless() || !moves.declared().draining().isEmpty();
+      return isNeeded ? Optional.of("Kafka to list its partitions") : Optional.empty();
+    }
+    if (moves.isPending()) {
+      return Optional.of("partitions to move: " + moves.progress());
+    }
+    return state.brokers().stream()
+        .map(Registration::id)
+        .filter(id -> moves.declared().removed().contains(id) && state.topics().replicasOn(id) == 0)
+        .findFirst()
+        .map(id -> "broker " + id + " to be unregistered");
+  }
+
+  /** Returns whether a provisioner has applied topics and users, or has given up. */
+  static boolean isDone(LiveObjects live, K8sObject provisioner) {
+    return provisioner.is("Job") ? isFinished(live, provisioner) : isRolledOut(live, provisioner);
   }
 
   /** Returns whether a Job has finished. A failed Job counts, because it does not run again. */
@@ -125,8 +179,14 @@ public record Rollout(
     return live.find(deployment)
         .map(each -> isObserved(each)
             && number(each, "status", "updatedReplicas") == number(each, "status", "replicas")
-            && number(each, "status", "readyReplicas") == LiveObjects.replicas(each))
+            && (number(each, "status", "readyReplicas") == LiveObjects.replicas(each)
+                || live.podsOf(each).stream().anyMatch(Rollout::isInitialized)))
         .orElse(false);
+  }
+
+  /** The init container applies topics and users. The pod is not ready while its mover is stuck. */
+  private static boolean isInitialized(PodState pod) {
+    return pod.is("Initialized") && !pod.isTerminating();
   }
 
   private static boolean isObserved(K8sObject workload) {

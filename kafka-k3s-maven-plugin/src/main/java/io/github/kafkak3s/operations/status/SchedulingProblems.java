@@ -1,7 +1,12 @@
 package io.github.kafkak3s.operations.status;
 
 import io.github.kafkak3s.core.yaml.YamlNode;
+import java.util.Map;
 import java.util.Optional;
+import java.util.function.Predicate;
+import java.util.regex.Pattern;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /** Explains why the scheduler finds no Kubernetes node for a pod. */
 record SchedulingProblems(StatusContext context) {
@@ -25,9 +30,34 @@ record SchedulingProblems(StatusContext context) {
     if (nodes.contains("persistentvolumeclaim") && nodes.contains("not found")) {
       return new VolumeProblems(context).deleted(pod).seen(nodes);
     }
-    return KnownError.match("node", nodes, context::placeholderValue)
-        .or(() -> new ErrorContext(context, pod, "").explain("scheduler", nodes))
+    String reasons =
+        context.nodeOf(pod).map(node -> withoutOtherNodes(nodes, node)).orElse(nodes);
+    return KnownError.match("node", reasons, context::placeholderValue)
+        .or(() -> new ErrorContext(context, pod, "").explain("scheduler", reasons))
         .orElseThrow()
         .seen(nodes);
+  }
+
+  /**
+   * Removes the scheduler's reasons that do not apply to the node with the pod's volume. Repairing
+   * any other node would not help the pod.
+   */
+  private String withoutOtherNodes(String message, String node) {
+    KubernetesNodes nodes = context.nodes();
+    Map<String, Boolean> applies = Map.of(
+        "unschedulable", nodes.cordoned().contains(node),
+        "not-ready|unreachable", nodes.isDown(node),
+        "disk-pressure", nodes.withCondition("DiskPressure").contains(node),
+        "memory-pressure", nodes.withCondition("MemoryPressure").contains(node),
+        "pid-pressure", nodes.withCondition("PIDPressure").contains(node));
+    Predicate<String> isOfOtherNode = reason -> nodes.isKnown()
+        && applies.entrySet().stream()
+            .anyMatch(each -> !each.getValue()
+                && Pattern.compile(each.getKey()).matcher(reason).find());
+    String reasons = Stream.of(message.split(", "))
+        .filter(isOfOtherNode.negate())
+        .collect(Collectors.joining(", "));
+    // If nothing is left, the nodes have changed since the last scheduling attempt.
+    return reasons.isEmpty() ? message : reasons;
   }
 }

@@ -3,13 +3,9 @@ package io.github.kafkak3s.operations.status;
 import io.github.kafkak3s.manifests.objects.K8sObject;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.regex.Pattern;
 
 /** Reports pods that still run an old revision of their StatefulSet. */
 record StaleRevisions(StatusContext context) {
-  /** Matches problems that a new pod template may have fixed. */
-  private static final Pattern FIXABLE_BY_NEW_TEMPLATE =
-      Pattern.compile("(?i)\\b(correct|image)\\b");
 
   /**
    * Reports updates that are held back by the {@code OnDelete} strategy or a rolling update
@@ -54,9 +50,7 @@ record StaleRevisions(StatusContext context) {
       return deletion.inRollout(pod, problem);
     }
     String delete = deletion.deleteFirstSafe(List.of(pod));
-    return FIXABLE_BY_NEW_TEMPLATE
-            .matcher(problem.what() + " " + problem.help())
-            .find()
+    return problem.has(Trait.OF_POD_TEMPLATE)
         ? Causes.of(context, "old revision", delete).of(problem.pods()).seen(problem.what())
         : problem.help(problem.help() + ". If the new revision removes the cause, " + delete);
   }

@@ -87,7 +87,7 @@ record StartProblems(StatusContext context) {
     return subject
         .explain("registry", reason + ": " + error.replace(subject.image(), ""))
         .map(each -> subject.image().contains("/bitnami/") ? each.rule("KK4013") : each)
-        .map(each -> each.seen(error));
+        .map(each -> each.seen(error).with(Trait.OF_POD_TEMPLATE));
   }
 
   /**

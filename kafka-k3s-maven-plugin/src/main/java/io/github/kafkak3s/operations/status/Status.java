@@ -55,14 +55,15 @@ public record Status(List<Problem> problems, String summary) {
     // After a rejected revert, more pods can be ready than are committed.
     String replicas = ready + " of " + Math.max(ready, replicas(context)) + " pods ready";
     lines.accept(committed.name() + (source.isEmpty() ? "" : " in " + source) + ": "
-        + (isEarly ? new Writes(context) + "; " : "") + replicas);
+        + (isEarly ? Writes.of(context).text() + "; " : "") + replicas);
     pods(context).forEach(lines);
     KafkaState kafka = context.kafka();
     if (!isEarly) {
-      lines.accept("  " + new Writes(context));
+      lines.accept("  " + Writes.of(context).text());
     }
-    others(context, kafka, differences).forEach(lines);
-    List<Problem> problems = new Diagnosis(context, differences).problems();
+    Moves moves = new Moves(committed, kafka);
+    others(context, moves, differences).forEach(lines);
+    List<Problem> problems = new Diagnosis(context, differences, moves).problems();
     if (!context.logs().timedOutPods().isEmpty()) {
       lines.accept(
           "  not queried in time: the logs of " + Phrase.of(context.logs().timedOutPods()));
@@ -89,11 +90,11 @@ public record Status(List<Problem> problems, String summary) {
           pod.isReady() ? Times.format(pod.readySince()) : "not ready",
           Integer.toString(pod.restarts())));
     }
-    return rows.size() == 1 ? List.of() : aligned(rows);
+    return aligned(rows);
   }
 
-  private static List<String> others(
-      StatusContext context, KafkaState kafka, Differences differences) {
+  private static List<String> others(StatusContext context, Moves moves, Differences differences) {
+    KafkaState kafka = context.kafka();
     List<String> lines = new ArrayList<>();
     if (kafka.leader().isPresent()) {
       lines.add("  quorum: leader " + context.committed().nameOf(kafka.leader().getAsInt()) + ", "
@@ -110,6 +111,10 @@ public record Status(List<Problem> problems, String summary) {
               ? ", all in sync"
               : ", " + (outOfSync == all ? "all" : outOfSync) + " under-replicated"));
     }
+    if (moves.isPending()) {
+      lines.add("  move: " + moves.progress());
+    }
+    lines.addAll(aligned(new BrokerTable(context.committed(), kafka, moves).rows()));
     if (context.pods().size() > 1) {
       context.dns().notice().ifPresent(notice -> lines.add("  CoreDNS: " + notice));
     }
@@ -118,7 +123,10 @@ public record Status(List<Problem> problems, String summary) {
         + (changes == 0
             ? "as committed in "
             : changes + (changes == 1 ? " difference from " : " differences from "))
-        + context.committed().directory());
+        + context.committed().directory()
+        + (differences.unknownKinds().isEmpty()
+            ? ""
+            : "; not compared: " + Phrase.of(List.copyOf(differences.unknownKinds()))));
     context.errors().forEach(words -> lines.add("  not queried: " + words));
     return lines;
   }
@@ -142,8 +150,11 @@ public record Status(List<Problem> problems, String summary) {
         .orElse("–");
   }
 
-  /** Formats rows as a table with aligned columns. */
+  /** Formats rows as a table with aligned columns. A header alone gives no lines. */
   private static List<String> aligned(List<List<String>> rows) {
+    if (rows.size() < 2) {
+      return List.of();
+    }
     String format = IntStream.range(0, rows.get(0).size())
         .map(i -> rows.stream()
             .mapToInt(row -> Texts.visible(row.get(i)).length())

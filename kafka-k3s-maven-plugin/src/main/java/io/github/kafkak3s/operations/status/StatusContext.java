@@ -330,45 +330,6 @@ record StatusContext(
 
   /** Resolves a {@code {placeholder}} from {@code errors.yaml} that does not depend on a pod. */
   String placeholderValue(String word) {
-    if (word.startsWith("correct ")) {
-      String[] fields = word.substring("correct ".length()).split(" \\| ");
-      return committed.correctionHelp(fields[0], fields[fields.length - 1]);
-    }
-    if (word.startsWith("edit ")) {
-      String[] edits = word.substring("edit ".length()).split(" \\| ");
-      return committed.isGenerated()
-          ? edits[0] + CommittedManifests.APPLY_EDIT
-          : edits[edits.length - 1];
-    }
-    if (word.startsWith("renew ")) {
-      return new PodDeletion(this).afterExpiry(Times.ofMessage(word.substring("renew ".length())));
-    }
-    if (word.startsWith("nodes with ")) {
-      return subject(nodes.withCondition(word.substring("nodes with ".length())), "has", "have");
-    }
-    return switch (word) {
-      case "kubectl" ->
-        "kubectl" + (committed.namespace().isEmpty() ? "" : " -n " + committed.namespace());
-      case "class" ->
-        placeholderValue("correct storage.class of the node pool | storageClassName")
-            .replace(":generate", ":generate -Dkafka-k3s.accept=KK9506");
-      // Annotating a pod makes the kubelet refresh its volumes immediately.
-      case "refresh" ->
-        "A corrected Secret reaches the pods, and this goal, within 90 seconds; at once after "
-            + kubectl("annotate pod " + String.join(" ", PodState.names(pods()))
-                + " --overwrite kafka-k3s/refreshed=" + time.getEpochSecond());
-      case "apply" -> committed.applyCommand();
-      case "namespace" -> committed.namespace();
-      case "restart" -> new PodDeletion(this).rollingRestart();
-      case "unready" -> new PodDeletion(this).deleteFirstSafe(pods(pod -> !pod.isReady()));
-      case "cordoned" -> nodes.cordoned().isEmpty() ? "<node>" : String.join(" ", nodes.cordoned());
-      case "cordoned nodes" -> subject(nodes.cordoned(), "is", "are");
-      default -> throw new IllegalArgumentException(word);
-    };
-  }
-
-  private static String subject(List<String> nodes, String one, String several) {
-    return (nodes.isEmpty() ? "A node" : Phrase.counted("Node", nodes)) + " "
-        + (nodes.size() > 1 ? several : one);
+    return new Placeholders(this).value(word);
   }
 }

@@ -1,6 +1,7 @@
 package io.github.kafkak3s.operations.status;
 
 import io.github.kafkak3s.manifests.objects.K8sObject;
+import java.time.Duration;
 import java.time.Instant;
 import java.time.format.DateTimeFormatter;
 import java.time.format.DateTimeParseException;
@@ -28,15 +29,12 @@ final class Times {
     return of(object.node().textAt(path));
   }
 
-  /**
-   * Parses a time in the format of {@link #format}, or in the format that Java uses for certificate
-   * dates.
-   */
+  /** Parses a time in the format that Java uses for certificate dates. */
   static Optional<Instant> ofMessage(String text) {
     try {
       return Optional.of(JAVA_DATE.parse(text, Instant::from));
     } catch (DateTimeParseException e) {
-      return of(text.replace(' ', 'T'));
+      return Optional.empty();
     }
   }
 
@@ -47,5 +45,15 @@ final class Times {
 
   static String format(Instant time) {
     return time.truncatedTo(ChronoUnit.SECONDS).toString().replace('T', ' ');
+  }
+
+  /** Formats a duration like {@code 40 s}, {@code 12 min} or {@code 3 h 5 min}, rounding down. */
+  static String format(Duration time) {
+    if (time.toMinutes() < 2) {
+      return time.toSeconds() + " s";
+    }
+    return time.toHours() < 2
+        ? time.toMinutes() + " min"
+        : time.toHours() + " h " + time.toMinutesPart() + " min";
   }
 }

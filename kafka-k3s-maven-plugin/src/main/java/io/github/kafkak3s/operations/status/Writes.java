@@ -4,64 +4,77 @@ import io.github.kafkak3s.core.diagnostics.Digits;
 import io.github.kafkak3s.manifests.nodes.KafkaNode;
 import java.util.List;
 
-/** Determines whether clients can write, which is the first thing that {@code status} reports. */
-record Writes(StatusContext context) {
+/**
+ * Whether clients can write, which is the first thing that {@code status} reports.
+ *
+ * @param isOutage whether some or all clients cannot write although the cluster is meant to run
+ */
+record Writes(boolean isOutage, String text) {
   private static final String YES = "clients can write";
   private static final String NO = "clients cannot write";
   private static final String CONNECTED = "only connected clients can write: ";
 
-  /**
-   * Returns whether some or all clients cannot write although the cluster is meant to be running.
-   */
-  boolean isOutage() {
-    return !context.isStopped() && (toString().startsWith(NO) || toString().startsWith(CONNECTED));
-  }
-
-  @Override
-  public String toString() {
+  static Writes of(StatusContext context) {
     KafkaState kafka = context.kafka();
     List<KafkaNode> brokers = context.committed().brokers();
     List<String> serving = context.podNames(PodState::isServing);
     long down =
         brokers.stream().filter(each -> !serving.contains(each.podName())).count();
     if (context.isStopped()) {
-      return NO + ": the cluster " + (context.pods().isEmpty() ? "is stopped" : "stops")
-          + ", as committed";
+      return new Writes(
+          false,
+          NO + ": the cluster " + (context.pods().isEmpty() ? "is stopped" : "stops")
+              + ", as committed");
     }
     if (down == brokers.size()) {
-      return NO + ": no broker runs";
+      return outage(NO + ": no broker runs");
     }
     if (context.dnsProblem().isPresent()) {
-      return CONNECTED + "host names do not resolve";
+      return outage(CONNECTED + "host names do not resolve");
     }
-    if (kafka.leader().isPresent()) {
-      int all = kafka.partitions().size();
-      int blocked =
-          kafka.partitions(each -> !each.hasLeader() || each.isReadOnly()).size();
-      return blocked == 0
-          ? YES
-          : NO + (blocked == all ? "" : " to %s of %s partitions".formatted(blocked, all));
+    if (kafka.leader().isEmpty()) {
+      return withoutLeader(context, down);
     }
+    int all = kafka.partitions().size();
+    int blocked =
+        kafka.partitions(each -> !each.hasLeader() || each.isReadOnly()).size();
+    return blocked == 0
+        ? new Writes(false, YES)
+        : outage(NO + (blocked == all ? "" : " to %s of %s partitions".formatted(blocked, all)));
+  }
+
+  /** Infers the answer from the pods, because Kafka has not reported an active controller. */
+  private static Writes withoutLeader(StatusContext context, long down) {
+    KafkaState kafka = context.kafka();
+    List<KafkaNode> brokers = context.committed().brokers();
     boolean isOfTools = context.isToolsOnlyFailure() || kafka.hasUnusableFiles();
     if (kafka.hasTlsError() && !isOfTools) {
-      return CONNECTED + "TLS rejects new connections";
+      return outage(CONNECTED + "TLS rejects new connections");
     }
     boolean hasMajority = context.controllers().hasMajority() || context.hasLeader();
     if (kafka.isLeaderless() || !hasMajority) {
       // Without a controller the ISR cannot shrink, so writes wait for every in-sync replica.
       String why = ": the controller quorum has no " + (hasMajority ? "leader" : "majority");
-      return down == 0 ? YES + " until a broker stops" + why : NO + why;
+      return down == 0 ? new Writes(false, YES + " until a broker stops" + why) : outage(NO + why);
     }
     int minimum = number(brokers.get(0), "min.insync.replicas");
     if (brokers.size() - down < minimum && down > 0) {
-      return NO + " with acks=all: " + down + " of " + brokers.size() + " brokers are down";
+      return outage(NO + " with acks=all: " + down + " of " + brokers.size() + " brokers are down");
     }
     // The number of brokers that can be down while partitions with default settings accept writes.
     int spare = number(brokers.get(0), "default.replication.factor") - minimum;
+    // Pods stay ready for up to a minute after their Kubernetes node has failed.
+    boolean arePodsConclusive = down <= spare && kafka.unreachable().isEmpty() && !kafka.isSlow();
     String answer =
         kafka.clientError().isEmpty() ? "has not answered" : "rejected a new connection";
-    return (down <= spare ? YES + ", as far as the pods show" : "unknown whether " + YES)
-        + (isOfTools ? " (Kafka's tools cannot use the Secret)" : " (Kafka " + answer + ")");
+    return new Writes(
+        false,
+        (arePodsConclusive ? YES + ", as far as the pods show" : "unknown whether " + YES)
+            + (isOfTools ? " (Kafka's tools cannot use the Secret)" : " (Kafka " + answer + ")"));
+  }
+
+  private static Writes outage(String text) {
+    return new Writes(true, text);
   }
 
   private static int number(KafkaNode broker, String option) {

@@ -6,6 +6,7 @@
 # happens: the effect, as a sentence fragment that follows the pod names
 # help: the suggested fix. Commands that delete or restart pods must be passed as values from PodDeletion
 # rule: the rule that detects the cause at build time
+# traits: properties that the diagnosis acts on (see Trait)
 #
 # $1 to $9 are replaced with the values that the class passes.
 
@@ -42,12 +43,66 @@ no majority:
   error: 'The controller quorum has no majority: $1 of $2 controllers are ready'
   help: 'bring back one more controller with its disk: the quorum then forms by itself. If the disks of most controllers
     are lost, follow docs/replace-a-disk.md'
+  traits: [REPLACES_DISK]
 no leader:
   error: The controller quorum has no leader
   help: 'read the logs of the controllers: {kubectl} logs $1'
 slow:
   warning: Kafka does not respond in time
   help: 'read the logs of the brokers: {kubectl} logs $1'
+
+# TopicProblems
+missing topic:
+  error: 'The declared $1 not exist: clients can neither write nor read there'
+  help: 'the records of a deleted topic are gone. The next run of the provisioner creates it empty: $2'
+topic not deleted:
+  warning: Topic $1 exists, but is declared absent
+  help: 'stop the clients that create it again, or remove the declaration. To delete it with its records: $2'
+more partitions:
+  warning: 'Topic $1 has $2 partitions, but kafka.yaml declares $3: the next run of the provisioner fails'
+  help: 'Kafka cannot remove partitions, so {edit set topics.$1.partitions to $2}'
+fewer partitions:
+  warning: Topic $1 has only $2 of the $3 declared partitions
+  help: 'it was probably deleted and then created by a client. To add the partitions: $4'
+more replicas:
+  warning: 'Topic $1 has $2 replicas, but kafka.yaml declares $3: the next run of the provisioner fails'
+  help: '{edit set topics.$1.replicationFactor to $2}. To remove replicas, lower it again in a later commit'
+topic config:
+  warning: 'Topic $1 was changed by hand: $2 is $3, declared is $4'
+  help: 'to keep the value, write it into kafka.yaml. To restore the declared value: $5'
+lost records:
+  warning: '$1 started with an empty disk, and no other broker had these partitions, so their records are lost: $2'
+  help: their offsets begin at 0 again, so restart their consumers. Raise the replication factor to survive the next loss
+    of a disk
+  rule: KK3503
+
+# MoveProblems
+moving:
+  info: 'Partitions are moving: $1'
+  help: wait, or run this goal with -Dkafka-k3s.wait=3600
+stalled move:
+  warning: 'Replicas are not placed as committed, and no move is running: $1'
+  help: 'read the log of the provisioner, correct the cause, and run it again: $2'
+no room:
+  error: 'The move is stuck: no broker has room for $1'
+  help: 'free disk space, lower the retention, or add a broker. The smallest copy needs $2, and a copy may take half of
+    the free space, but not the last tenth of a disk. Until then the replicas stay where they are'
+cannot drain:
+  warning: '$1 cannot be emptied: every other broker already has a replica of $2'
+  help: add a broker or lower replicationFactor before you remove it. To replace only its node or disk, wait until no
+    partition is moving or under-replicated
+too few brokers:
+  warning: Fewer brokers are left than there are replicas of $1
+  help: revert the commit that removed or drained a broker, add a broker, or lower replicationFactor
+  rule: KK9505
+removed too early:
+  error: 'Partitions are offline, because only a removed broker has their records: $1'
+  help: 'keep the PVCs of $2, and revert the commit that removed it: nothing else brings these records back. Then drain
+    the broker, and remove it when this goal shows it as empty'
+  rule: KK9505
+still registered:
+  warning: 'Kafka still has a registration for the removed $1, which blocks the next upgrade of the metadata version'
+  help: run $2
 
 # ProcessProblems
 cannot join:
@@ -75,7 +130,20 @@ killed by a probe:
   rule: KK7001
 Kafka starts:
   info: Kafka is starting
-  help: 'wait: after a crash, a broker first recovers its logs. Follow its log with {kubectl} logs -f $1'
+  help: 'wait, or follow its log: {kubectl} logs -f $1'
+Kafka recovers:
+  info: Kafka is starting after an unclean shutdown
+  help: 'wait: the broker first recovers its logs. Follow its log with {kubectl} logs -f $1'
+probe timeout:
+  warning: Kafka runs, but responds too late to its probe
+  help: 'check whether its node is busy: kubectl top nodes'
+  traits: [PROBE_TIMEOUT]
+wrong setting:
+  error: $1
+  help: '{setting}'
+unknown error:
+  error: $1
+  help: 'read the whole log: {kubectl} $2'
 not probed:
   info: Kafka has started, but the kubelet has not probed it yet
   help: 'wait a few seconds, or read the events: {kubectl} describe pod $1'
@@ -103,6 +171,7 @@ lost claim:
   error: 'The PVC is Lost: its PersistentVolume no longer exists'
   help: follow docs/replace-a-disk.md
   rule: KK9011
+  traits: [REPLACES_DISK]
 deleted claim:
   error: The PVC was deleted while the pod is using it
   help: if its volume is still there and has records that you need, set it to Retain at once (docs/taking-over-disks.md,
@@ -183,8 +252,14 @@ removed node:
   error: Node $1 was removed from the cluster, and the volumes on it are unavailable
   happens: cannot run on another node
   help: add it to the cluster again, or follow docs/replace-a-disk.md
+  traits: [REPLACES_DISK]
+renamed node:
+  error: Node $1 is now called $2, but the volumes on it are bound to the old name
+  happens: cannot run until the node has its old name again
+  help: 'keep the PVCs: the records are intact. On that machine, set node-name: $1 in /etc/rancher/k3s/config.yaml (or
+    --node-name, or K3S_NODE_NAME), restart K3s, and run kubectl delete node $2'
 unreachable node:
-  warning: The API server cannot connect to node $1
+  warning: $1 not respond to the API server
   happens: may be down
   help: 'run this goal again: Kubernetes reports a failed node within a minute. If the node runs, open its port 10250
     for the K3s servers'
@@ -192,6 +267,7 @@ node down:
   error: $1 down
   happens: cannot run until $4 back
   help: 'bring $2 back: its pods then start by themselves. If it never returns, follow docs/replace-a-disk.md$3'
+  traits: [REPLACES_DISK]
 node not ready:
   error: $1 not ready
   happens: cannot run until $4 back
@@ -338,7 +414,7 @@ other ConfigMap:
 # AuthorityProblems
 changed CA:
   warning: 'The CA of Kafka changed on $1: clients that trust only the previous CA cannot open connections'
-  help: give the new CA to all clients and restart them, also those that are still connected (docs/cert-manager.md,
+  help: give the new CA to each client and restart it, even if it is still connected (docs/cert-manager.md,
     "Recover from a changed CA"). This warning ends on $2
   rule: KK5020
 short-lived CA:
@@ -394,6 +470,10 @@ expiring certificate:
   warning: The certificate of Kafka expires on $1
   help: renew it (docs/security.md, "Renewal"), then {restart}
   rule: KK5020
+expired certificate:
+  error: The certificate of Kafka expired on $1
+  help: $2 (docs/security.md, "Renewal")
+  rule: KK5020
 expiring in pods:
   warning: Kafka uses a certificate that expires around $1
   happens: started before $2 was renewed on $3
@@ -405,7 +485,19 @@ expired in pods:
   help: $4
   rule: KK5020
 
+# ClusterUnreachableException
+API server timeout:
+  error: '{message}'
+  help: check that K3s runs on the server (systemctl status k3s), that it is reachable from here, and that the context is
+    right (kubectl config current-context). Running pods do not need the API server
+no kubectl:
+  error: '{message}'
+  help: install kubectl; status also reads saved answers (-Dkafka-k3s.status)
+
 # Diagnosis
+not yet provisioned:
+  info: The provisioner has not yet applied the committed topics
+  help: wait, or run this goal with -Dkafka-k3s.wait=600
 outage:
   error: 'Outage: $1'
   help: follow the first help above; -Dkafka-k3s.wait=600 waits until the pods are ready

@@ -5,12 +5,15 @@
 # what: the cause; defaults to the message itself. $1 is the first group of the expression that matched
 # help: the suggested fix
 # rule: the rule that detects the cause at build time
+# traits: properties that the diagnosis acts on (see Trait)
 # passes: whether the error is transient while Kafka starts
 #
 # Placeholders in braces depend on the cluster and the pod (see ErrorContext):
 #   {kubectl}        the kubectl command with the namespace
 #   {correct A | B}  how to correct field A in kafka.yaml, or field B in third-party manifests
 #   {edit A | B}     change A for kafka.yaml, or change B for third-party manifests
+#   {setting}        how to correct a Kafka setting
+#   {file PATH}      where a file of the container is on its Kubernetes node
 #   {refresh}        when a corrected Secret reaches the pods
 #
 # A help text must not spell out a command that deletes or restarts pods. Use these placeholders instead, which
@@ -58,17 +61,17 @@ api server:  # reasons for rejecting pods
 
 node:  # node conditions and taints, and eviction messages
 - sign: DiskPressure|disk-pressure
-  what: '{nodes with DiskPressure} too little free disk space or inodes (DiskPressure)'
+  what: '{nodes DiskPressure} too little free disk space or inodes (DiskPressure)'
   help: 'free 15 % of the disk there: df -h, df -i and du -xh -d 3 / | sort -h | tail show what fills it. If it is
     Kafka''s records, follow docs/replace-a-disk.md, "If a disk is full". Evicted pods start again within a few minutes'
   rule: KK6002
 - sign: MemoryPressure|memory-pressure
-  what: '{nodes with MemoryPressure} too little free memory (MemoryPressure)'
+  what: '{nodes MemoryPressure} too little free memory (MemoryPressure)'
   help: stop other pods or programs there, and set memory requests to what the pods use. Evicted pods start again
     within a few minutes
   rule: KK7016
 - sign: PIDPressure|pid-pressure
-  what: '{nodes with PIDPressure} too many processes (PIDPressure)'
+  what: '{nodes PIDPressure} too many processes (PIDPressure)'
   help: stop some processes there. Evicted pods start again within a few minutes
   rule: KK7016
 - sign: EmptyDir|ephemeral local storage usage
@@ -87,7 +90,7 @@ node:  # node conditions and taints, and eviction messages
 
 scheduler:
 - sign: were unschedulable|node.kubernetes.io/unschedulable
-  what: '{cordoned nodes} cordoned (SchedulingDisabled)'
+  what: '{cordonedSubject} cordoned (SchedulingDisabled)'
   help: run kubectl uncordon {cordoned} when the maintenance is done
 - sign: node.kubernetes.io/(not-ready|unreachable)
   what: A node that the pods need is down
@@ -100,6 +103,7 @@ scheduler:
   help: 'check resources, taints and pods of the node: kubectl describe node {node}. If it is lost, follow
     docs/replace-a-disk.md'
   rule: KK6011
+  traits: [REPLACES_DISK]
 - sign: Insufficient ([a-z0-9./-]+)
   what: No node has enough free $1{sizes $1}
   help: free some, add a larger node, or {correct resources and heap of the node pool | the requests}
@@ -148,6 +152,7 @@ kubelet:  # pod events, prefixed with their reason, and container creation error
   what: 'The disk is lost: the directory of its volume is missing on {node}'
   help: restore the directory, or follow docs/replace-a-disk.md
   rule: KK6011
+  traits: [REPLACES_DISK]
 - sign: ^Failed(Mount|AttachVolume|MapVolume)
   what: A volume cannot be mounted on node {node}
   help: 'check the pods of the storage driver on that node: kubectl get pods -A --field-selector spec.nodeName={node}'
@@ -158,6 +163,7 @@ kubelet:  # pod events, prefixed with their reason, and container creation error
   what: runAsNonRoot is set, but the image runs as root or as a user without a numeric id
   help: set runAsUser to the numeric id of the image's user
   rule: KK8009
+  traits: [OF_POD_TEMPLATE]
 - sign: no such file|not found|not a directory|permission denied
   what: 'Container {container} cannot start: its command or a mounted file does not exist'
   help: '{correct the patch that sets it | command and mounts}'
@@ -215,10 +221,12 @@ kafka:  # Kafka, its JVM and start scripts
   help: 'correct the cluster id in the manifests if the records on the disk are needed; if not, and the pod is to
     start with an empty disk, {wipe}'
   rule: KK9502
+  traits: [OF_POD_TEMPLATE]
 - sign: (?i)inconsistent_?cluster_?id|doesn't match stored clusterId
   what: The disks belong to different clusters (INCONSISTENT_CLUSTER_ID)
   help: compare cluster.id in meta.properties of each disk, and replace the disk that differs
   rule: KK2112
+  traits: [REPLACES_DISK]
 # With kraft.version 1, a voter is identified by its node id and directory id.
 - sign: ReplicaKey\(id=(\d+),.*doesn't match the local key \(OptionalInt\[\1\]
   what: 'The controller has a different disk than the quorum expects: its old disk is lost'
@@ -259,12 +267,25 @@ kafka:  # Kafka, its JVM and start scripts
   what: The disk is full or has failed
   help: *full
   rule: KK6002
-- sign: File ended prematurely|node ID not found in
+# Kafka rebuilds a broker's checkpoint files. The quorum depends on those of the metadata log.
+- sign: 'checkpoint file(?: at:)? \[?(/(?!\S*__cluster_metadata)[^\s\]]+-checkpoint)'
+  what: 'A checkpoint file is damaged, as happens after a power cut: $1'
+  help: remove {file $1}, and no other file. Keep the PVC, because the records are intact. Kafka writes the file again
+    at its next start, within five minutes
+# Without this file, Kafka takes the directory for that of a deleted topic.
+- sign: '(/\S+/partition\.metadata)\b'
+  what: 'The file with the topic id of a partition is damaged: $1'
+  help: 'do not remove or empty it, because Kafka would then discard the records of the partition. Overwrite {file $1}
+    with the partition.metadata of another partition or replica of the same topic. If there is none, write the two lines
+    "version: 0" and "topic_id: <id>"; kafka-dump-log.sh --cluster-metadata-decoder shows the id in the TOPIC_RECORD'
+- sign: File ended prematurely|checkpoint file.*__cluster_metadata|node ID not found in
   what: A file on the disk is damaged
   help: follow docs/replace-a-disk.md
+  traits: [REPLACES_DISK]
 - sign: all log dirs in|[Ii]nput/output error|Read-only file system.*(data|logs)
   what: The disk has failed
   help: follow docs/replace-a-disk.md
+  traits: [REPLACES_DISK]
 - sign: 'OutOfMemoryError: Map failed'
   what: Kafka maps more files into memory than its node allows (vm.max_map_count)
   help: 'raise it there: sysctl -w vm.max_map_count=262144, and the same in /etc/sysctl.d'
@@ -280,9 +301,10 @@ kafka:  # Kafka, its JVM and start scripts
   what: The image was built for a different CPU architecture than the node's
   help: use an image for the architecture of the node, or select other nodes with nodeSelector
   rule: KK4014
+  traits: [OF_POD_TEMPLATE]
 - sign: CLUSTER_ID( is required|\] FAILED)
   what: 'The image needs a cluster id: CLUSTER_ID is not set'
-  help: &option '{correct the option (config) | the option}'
+  help: '{setting}'
   rule: KK4002
 - sign: '(?:^|: )Path (\S+) does not exist'
   what: 'The configuration is newer than the pod, which does not mount $1'
@@ -293,14 +315,14 @@ kafka:  # Kafka, its JVM and start scripts
     sasl.oauthbearer.jwks.endpoint.url
 - sign: Failed to acquire lock
   what: Another Kafka process uses the same disk
-  help: *option
+  help: '{setting}'
   rule: KK6009
 - sign: Unresolved address|Cannot assign requested address
   what: A listener binds to an address that the pod does not have
-  help: *option
+  help: '{setting}'
   rule: KK5012
 - sign: Address already in use|must have a different port
-  help: *option
+  help: '{setting}'
   rule: KK5012
 - sign: Can't read version \d+ of|MetadataParseException|metadata.version.*(not supported|[Uu]nsupported|[Uu]nknown)|No MetadataVersion|does not support.*metadata.version|[Ff]eature level.*not.*support
   what: This Kafka release is older than the metadata version of the cluster
@@ -372,7 +394,7 @@ kafka:  # Kafka, its JVM and start scripts
   passes: true
 - sign: 'ClassNotFoundException: (\S+)|Class (\S+) could not be found|Could not find or load main class (\S+)'
   what: 'Kafka does not start: class $1 does not exist{option $1}'
-  help: *option
+  help: '{setting}'
   rule: KK3009
 - sign: JAR manifest missing :\ (\S+)|Could not find agent library (\S+)
   what: 'Kafka does not start: the Java agent $1 does not exist'
@@ -383,7 +405,7 @@ kafka:  # Kafka, its JVM and start scripts
   help: *heap
   rule: KK7010
 - sign: Invalid value|Missing required configuration|is required
-  help: *option
+  help: '{setting}'
   rule: KK3009
 
 authorizer:  # lines from kafka.authorizer.logger; a certificate principal starts with CN=
@@ -430,8 +452,6 @@ kubectl:  # order matters: errors from a busy server can mention timeouts and ce
     in /etc/rancher/k3s/k3s.yaml when it starts: copy the file again'
 - sign: (?i)localhost:8080|current-context is not set|no configuration has been provided
   help: 'set KUBECONFIG (on a K3s server: /etc/rancher/k3s/k3s.yaml), or name a context with -Dkafka-k3s.context'
-- sign: (?i)on the PATH
-  help: install kubectl; status also reads saved answers (-Dkafka-k3s.status)
 - sign: (?i)has expired or is not yet valid
   help: check the clock of this computer; if it is right, restart K3s on the server (systemctl restart
     k3s), which renews its certificates. Running pods do not need the API server
@@ -442,7 +462,7 @@ kubectl:  # order matters: errors from a busy server can mention timeouts and ce
 - sign: (?i)^Error from server|doesn't have a resource type
   help: 'try again in a minute: K3s is starting or overloaded. If this persists, read its log on the server:
     journalctl -u k3s. Running pods do not need the API server'
-- sign: (?i)refused|did not respond|timeout|timed out|deadline|no route|no such host|unreachable|unable to connect|EOF|reset
+- sign: (?i)refused|timeout|timed out|deadline|no route|no such host|unreachable|unable to connect|EOF|reset
   help: check that K3s runs on the server (systemctl status k3s), that it is reachable from here, and that
     the context is right (kubectl config current-context). Running pods do not need the API server
 - sign: ''

@@ -54,6 +54,8 @@ class RolloutTest {
                   ? QueryResult.none("connection refused")
                   : new StateCase(committed, YamlNodes.of(state[0])).objects();
             },
+            () ->
+                new KafkaTools(committed, new StateCase(committed, YamlNodes.of(state[0]))).query(),
             lines::add,
             clock)
         .await(timeout);
@@ -115,6 +117,33 @@ class RolloutTest {
     assertTrue(isRolledOut("provisioning-deployment", Duration.ofMinutes(5), old, running, ALL));
     assertEquals(
         List.of("Waiting for Deployment kafka-provision", "kafka/kafka: rolled out"), lines);
+  }
+
+  @Test
+  void waitsUntilADrainingBrokerIsEmpty() throws Exception {
+    String queued = "partitions: 'Topic: t Partition: 0 Leader: 100 Replicas: 100 Isr: 100'";
+    assertTrue(isRolledOut(
+        "broker-draining", Duration.ofMinutes(5), queued, "exec: container not found", ALL));
+    assertEquals(
+        List.of(
+            "Waiting for partitions to move: 1 partition left",
+            "Waiting for Kafka to list its partitions",
+            "kafka/kafka: rolled out"),
+        lines);
+  }
+
+  @Test
+  void waitsUntilARemovedBrokerIsUnregistered() throws Exception {
+    String registered = "options: 100 kafka-more-0 9091 null fenced broker";
+    assertTrue(isRolledOut("broker-removed", Duration.ofMinutes(5), registered, ALL));
+    assertEquals(
+        List.of("Waiting for broker 100 to be unregistered", "kafka/kafka: rolled out"), lines);
+  }
+
+  /** With three brokers and three replicas, a drain before a node replacement moves nothing. */
+  @Test
+  void doesNotWaitForReplicasThatCannotMove() throws Exception {
+    assertTrue(isRolledOut("controller-draining", Duration.ofSeconds(10), ALL));
   }
 
   /** A failed Job does not run again, and status reports why it failed. */

@@ -40,7 +40,8 @@ import java.util.stream.Collectors;
  *       {@code kafka-0.backup.report}
  *   <li>{@code elsewhere}: the pods and StatefulSets in other namespaces
  *   <li>{@code secrets}: the table of Secrets
- *   <li>{@code exec}: the error from {@code kubectl exec}
+ *   <li>{@code existing}: the error of the query for objects of other kinds, such as routes
+ *   <li>{@code exec}: the error from {@code kubectl exec}, or {@code timeout}
  *   <li>{@code unreachable}: the pods whose Kubernetes node does not respond to the API server
  *   <li>{@code denied}: the resource that the user may not list, such as {@code configmaps}
  *   <li>{@code dns}: the Kubernetes nodes of the CoreDNS pods
@@ -371,7 +372,10 @@ final class StateCase implements ClusterQueries {
     boolean isUnreachable =
         items("unreachable").stream().anyMatch(each -> each.textAt().equals(pod.pod()));
     if (!text("exec").isEmpty()) {
-      return QueryResult.none(text("exec"));
+      return text("exec").equals("timeout")
+          ? new QueryResult(
+              "", "kubectl exec did not respond within 45 s", QueryResult.Outcome.TIMED_OUT)
+          : QueryResult.none(text("exec"));
     }
     return isUnreachable
         ? QueryResult.none("Error from server: error dialing backend: dial tcp 192.168.1.13:10250:"
@@ -387,6 +391,20 @@ final class StateCase implements ClusterQueries {
 
   private String tool(String name, String healthy) {
     return at(name) == null ? healthy : text(name);
+  }
+
+  @Override
+  public QueryResult existing(String namespace, List<String> names) {
+    if (!text("existing").isEmpty()) {
+      return QueryResult.none(text("existing"));
+    }
+    return new QueryResult(
+        committed.bundle().set().objects().stream()
+            .filter(object -> objects.containsKey(object.kind() + "/" + object.name()))
+            .map(OtherObjects::reference)
+            .filter(names::contains)
+            .collect(Collectors.joining("\n")),
+        "");
   }
 
   @Override

@@ -106,6 +106,9 @@ class StatesTest {
       String bundle = state.textAt("bundle");
       StateCase after = StateCase.after(committed(bundle.isEmpty() ? "smallest" : bundle), state);
       after.problems().stream()
+          // Lost records stay lost, and a drain that the bundle makes impossible stays impossible.
+          .filter(
+              each -> !each.rule().equals("KK3503") && !each.what().contains("cannot be emptied"))
           .map(each -> state.textAt("state") + ": " + each.what())
           .forEach(outlived::add);
     }
@@ -124,7 +127,10 @@ class StatesTest {
       case "grown-brokers" -> GoldenBundles.scaledUp("""
           controllers: {roles: [controller], firstNodeId: 0, replicas: 3, storage: {size: 1Gi}},
               brokers: {roles: [broker], firstNodeId: 100, replicas: %s, storage: {size: 10Gi}}""");
-      default -> Files.exists(own) ? own : GoldenBundles.deploy(name);
+      default ->
+        ScaledBundles.has(name)
+            ? ScaledBundles.deploy(name)
+            : Files.exists(own) ? own : GoldenBundles.deploy(name);
     };
     return CommittedManifests.find(deploy, "deploy", new Findings()).get(0);
   }

@@ -9,6 +9,7 @@ import io.github.kafkak3s.core.yaml.YamlNode;
 import io.github.kafkak3s.lint.LintRule;
 import io.github.kafkak3s.lint.Reporter;
 import io.github.kafkak3s.manifests.ManifestModel;
+import io.github.kafkak3s.manifests.nodes.KafkaCluster;
 import io.github.kafkak3s.manifests.nodes.KafkaNode;
 import io.github.kafkak3s.manifests.objects.Deployer;
 import io.github.kafkak3s.manifests.objects.K8sObject;
@@ -28,15 +29,14 @@ public final class UnrelocatableOverlay implements LintRule {
   private static final Set<String> CHANGING =
       Set.of("namespace", "namePrefix", "nameSuffix", "replicas", "commonLabels", "images");
   private static final Set<String> BREAKING = Set.of("namePrefix", "nameSuffix");
-  private static final String MARK = "kafka-k3s/cluster";
 
   /** Matches a cluster DNS name. Group 1 is its namespace. */
   private static final Pattern NAMESPACE = Pattern.compile("\\.([a-z0-9-]{1,63})\\.svc\\b");
 
   @Override
   public void check(ManifestModel bundle, Reporter reporter) {
-    boolean isGenerated =
-        bundle.set().objects().stream().anyMatch(object -> object.labels().containsKey(MARK));
+    boolean isGenerated = bundle.set().objects().stream()
+        .anyMatch(object -> object.labels().containsKey(KafkaCluster.LABEL));
     for (Deployer deployer : bundle.set().deployers()) {
       checkNamespace(deployer, isGenerated, reporter);
       for (YamlMap.Entry entry : deployer.overrides().values()) {

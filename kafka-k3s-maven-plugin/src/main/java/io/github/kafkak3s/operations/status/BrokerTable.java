@@ -1,0 +1,53 @@
+package io.github.kafkak3s.operations.status;
+
+import io.github.kafkak3s.manifests.nodes.KafkaNode;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Set;
+import java.util.TreeSet;
+
+/** Lists the replicas and the disk use of each broker, while partitions move or a broker drains. */
+record BrokerTable(CommittedManifests committed, KafkaState kafka, Moves moves) {
+  /** Returns the header and one row per broker, or no rows if nothing moves. */
+  List<List<String>> rows() {
+    if (!kafka.topics().isKnown()
+        || !moves.isPending()
+            && !moves.isBlocked()
+            && moves.declared().draining().isEmpty()) {
+      return List.of();
+    }
+    Set<Integer> ids = new TreeSet<>(committed.brokerIds());
+    kafka.topics().partitions().forEach(partition -> ids.addAll(partition.replicas()));
+    List<List<String>> rows = new ArrayList<>();
+    rows.add(List.of("broker", "replicas", "size", "disk used", "state"));
+    for (int id : ids) {
+      rows.add(List.of(
+          committed.nameOf(id),
+          Long.toString(kafka.topics().replicasOn(id)),
+          kafka.logDirs().disks().containsKey(id) ? Sizes.format(kafka.logDirs().used(id)) : "–",
+          kafka.logDirs().fullest(id).map(BrokerTable::usage).orElse("–"),
+          state(id)));
+    }
+    return rows;
+  }
+
+  private static String usage(LogDirs.Disk disk) {
+    return Math.round(100.0 * (disk.total() - disk.free()) / disk.total()) + " % of "
+        + Sizes.format(disk.total());
+  }
+
+  private String state(int id) {
+    if (committed.isRemoved(id)) {
+      return "removed";
+    }
+    if (!moves.declared().draining().contains(id)) {
+      return moves.receivers().contains(id) ? "receiving" : "";
+    }
+    if (kafka.topics().replicasOn(id) > 0) {
+      return "draining";
+    }
+    return committed.node(id).filter(KafkaNode::isController).isPresent()
+        ? "empty, but still a controller"
+        : "empty, safe to remove";
+  }
+}

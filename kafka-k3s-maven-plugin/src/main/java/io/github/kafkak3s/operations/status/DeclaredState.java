@@ -1,0 +1,113 @@
+package io.github.kafkak3s.operations.status;
+
+import io.github.kafkak3s.core.diagnostics.Digits;
+import io.github.kafkak3s.manifests.nodes.KafkaCluster;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.TreeSet;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/**
+ * The state that the committed manifests ask the provisioner to apply. Third-party manifests
+ * declare nothing.
+ *
+ * @param topics the declared topics, keyed by name
+ * @param factors the declared replication factors, keyed by topic; {@code *} stands for all others
+ * @param shrinking the topics whose replication factor a commit has lowered
+ * @param added the ids of the brokers that joined a running cluster
+ * @param draining the ids of the brokers in {@code drain}
+ * @param removed the ids of the brokers that a commit has removed
+ */
+record DeclaredState(
+    Map<String, Topic> topics,
+    Map<String, Integer> factors,
+    Set<String> shrinking,
+    Set<Integer> added,
+    Set<Integer> draining,
+    Set<Integer> removed) {
+  private static final String PARTITIONS = "partitions";
+  private static final String REPLICAS = "replicas";
+
+  /**
+   * A declared topic.
+   *
+   * @param partitions the partition count, or -1 if it is left to Kafka
+   * @param factor the replication factor, or -1 if it is left to Kafka
+   */
+  record Topic(
+      String name, boolean isAbsent, int partitions, int factor, Map<String, String> config) {}
+
+  static DeclaredState of(CommittedManifests committed) {
+    Map<String, List<List<String>>> lines = committed.bundle().set().ofKind("ConfigMap").stream()
+        .filter(map -> map.labels().containsKey(KafkaCluster.LABEL))
+        .flatMap(map -> map.node().entriesAt("data").stream())
+        .filter(file -> file.name().endsWith(".state"))
+        .flatMap(file -> file.value().textAt().lines())
+        .map(line -> List.of(line.strip().split("\\s+")))
+        .filter(tokens -> tokens.size() > 1)
+        .collect(Collectors.groupingBy(tokens -> tokens.get(0)));
+    Map<String, Topic> topics = new TreeMap<>();
+    Map<String, Integer> factors = new HashMap<>();
+    lines.getOrDefault("topic", List.of()).forEach(line -> topics.put(line.get(1), topic(line)));
+    Stream.concat(
+            lines.getOrDefault("replicate", List.of()).stream().map(DeclaredState::topic),
+            topics.values().stream())
+        .filter(topic -> topic.factor() > 0)
+        .forEach(topic -> factors.put(topic.name(), topic.factor()));
+    return new DeclaredState(
+        topics,
+        factors,
+        names(lines, "shrink").collect(Collectors.toSet()),
+        ids(lines, "added"),
+        ids(lines, "drain"),
+        ids(lines, "removed"));
+  }
+
+  private static Topic topic(List<String> tokens) {
+    List<String> rest = tokens.subList(2, tokens.size());
+    Map<String, String> config = settings(rest);
+    int partitions = Digits.number(config.getOrDefault(PARTITIONS, ""), 9);
+    int factor = Digits.number(config.getOrDefault(REPLICAS, ""), 4);
+    config.keySet().removeAll(Set.of(PARTITIONS, REPLICAS));
+    return new Topic(tokens.get(1), rest.contains("absent"), partitions, factor, config);
+  }
+
+  /** Returns a new sorted map of the tokens that have the form {@code name=value}. */
+  static Map<String, String> settings(List<String> tokens) {
+    Map<String, String> settings = new TreeMap<>();
+    for (String token : tokens) {
+      int equals = token.indexOf('=');
+      if (equals > 0) {
+        settings.put(token.substring(0, equals), token.substring(equals + 1));
+      }
+    }
+    return settings;
+  }
+
+  private static Stream<String> names(Map<String, List<List<String>>> lines, String kind) {
+    return lines.getOrDefault(kind, List.of()).stream().map(tokens -> tokens.get(1));
+  }
+
+  private static Set<Integer> ids(Map<String, List<List<String>>> lines, String kind) {
+    return names(lines, kind)
+        .map(id -> Digits.number(id, 9))
+        .collect(Collectors.toCollection(TreeSet::new));
+  }
+
+  /** Returns the replication factor that the provisioner gives a partition. */
+  int factor(Partition partition) {
+    int declared = factors.getOrDefault(partition.topic(), factors.getOrDefault("*", 0));
+    return declared > 0 && shrinking.contains(partition.topic())
+        ? declared
+        : Math.max(declared, partition.target().size());
+  }
+
+  /** Returns whether the provisioner moves all replicas off a broker. */
+  boolean isLeaving(int broker) {
+    return draining.contains(broker) || removed.contains(broker);
+  }
+}

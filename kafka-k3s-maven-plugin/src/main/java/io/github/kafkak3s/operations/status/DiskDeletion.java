@@ -1,0 +1,95 @@
+package io.github.kafkak3s.operations.status;
+
+import io.github.kafkak3s.manifests.nodes.KafkaNode;
+import java.util.List;
+import java.util.Optional;
+
+/**
+ * Determines which records exist only on a pod's disk. Every help message that can lead to the
+ * deletion of a bound PVC is checked here.
+ */
+record DiskDeletion(StatusContext context) {
+  private static final String KEEP =
+      "To keep them, repair or copy the old disk (docs/taking-over-disks.md)";
+
+  /**
+   * Extends the help of a problem that may end in an empty disk with the records that it would
+   * lose.
+   */
+  Problem withDataAtRisk(Problem problem) {
+    if (!problem.has(Trait.REPLACES_DISK)) {
+      return problem;
+    }
+    List<String> pods =
+        problem.pods().isEmpty() ? context.podNames(pod -> !pod.isServing()) : problem.pods();
+    return problem.help(problem.help() + warning(pods));
+  }
+
+  /**
+   * Returns the sentences to append to a help that gives the pods empty disks, or an empty string
+   * if other brokers are known to have all their records.
+   */
+  String warning(List<String> pods) {
+    List<String> all =
+        context.committed().brokers().stream().map(KafkaNode::podName).toList();
+    List<String> brokers = pods.stream().filter(all::contains).toList();
+    if (brokers.isEmpty()) {
+      return "";
+    }
+    if (brokers.containsAll(all)) {
+      return ". No other broker has the records, so deleting the "
+          + (all.size() == 1 ? "PVC" : "PVCs") + " loses them all. " + KEEP;
+    }
+    if (!context.kafka().topics().isKnown()) {
+      return ". Kafka has not listed its partitions, so it is unknown whether other brokers have all records of "
+          + Phrase.of(brokers) + ": copy a disk before you delete its PVC";
+    }
+    List<Partition> only = onlyOn(brokers);
+    return only.isEmpty()
+        ? ""
+        : ". No other broker has an in-sync replica of " + Phrase.of(Partition.names(only))
+            + ", so deleting the PVC loses their records. " + KEEP;
+  }
+
+  /**
+   * Returns what to do instead of deleting a pod's PVC now, or empty if nothing is known against
+   * it.
+   */
+  Optional<String> obstacle(PodState pod) {
+    List<Partition> only = onlyOn(List.of(pod.name()));
+    List<Partition> single = only.stream().filter(each -> each.factor() == 1).toList();
+    if (!single.isEmpty() && pod.isServing()) {
+      return Optional.of("first move the only replica of " + Phrase.of(Partition.names(single))
+          + " to another broker" + howToMove(pod) + ", and run this goal again");
+    }
+    if (!only.isEmpty()) {
+      return Optional.of("first bring another replica of " + Phrase.of(Partition.names(only))
+          + " in sync: only the disk of " + pod.name() + " has all their records. " + KEEP);
+    }
+    boolean isBroker =
+        context.committed().node(pod.name()).filter(KafkaNode::isBroker).isPresent();
+    return pod.isServing() && isBroker && !context.kafka().topics().isKnown()
+        ? Optional.of(
+            PodDeletion.waitAdvice(pod, "the last in-sync replica of a partition may be lost"))
+        : Optional.empty();
+  }
+
+  private String howToMove(PodState pod) {
+    CommittedManifests committed = context.committed();
+    if (!committed.isGenerated()) {
+      return " with kafka-reassign-partitions";
+    }
+    return committed.brokers().size() == 1
+        ? ", which you have to add (docs/scaling.md)"
+        : ": add " + pod.name() + " to drain" + CommittedManifests.APPLY_EDIT;
+  }
+
+  /** Returns the partitions that no broker outside the given pods could lead. */
+  private List<Partition> onlyOn(List<String> pods) {
+    List<Integer> ids =
+        pods.stream().flatMap(pod -> context.committed().nodeId(pod).stream()).toList();
+    return context
+        .kafka()
+        .partitions(each -> !each.candidates().isEmpty() && ids.containsAll(each.candidates()));
+  }
+}

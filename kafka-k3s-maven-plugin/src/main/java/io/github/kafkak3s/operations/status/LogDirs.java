@@ -1,0 +1,107 @@
+package io.github.kafkak3s.operations.status;
+
+import io.github.kafkak3s.core.diagnostics.Digits;
+import io.github.kafkak3s.core.diagnostics.Findings;
+import io.github.kafkak3s.core.yaml.YamlLimits;
+import io.github.kafkak3s.core.yaml.YamlNode;
+import io.github.kafkak3s.core.yaml.YamlReader;
+import java.util.Comparator;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.stream.Stream;
+
+/**
+ * The disks of the running brokers. All sizes are in bytes.
+ *
+ * @param disks the working log directories, keyed by broker id
+ */
+record LogDirs(Map<Integer, List<Disk>> disks) {
+  /**
+   * A log directory.
+   *
+   * @param total the size of its file system; 0 if unknown
+   * @param replicas the size of each replica, keyed by partition name
+   */
+  record Disk(long total, long free, Map<String, Long> replicas) {
+    /**
+     * Applies the limit of {@code provision.Disks}: half of the free space, never the last tenth.
+     */
+    long room() {
+      return total == 0 ? Long.MAX_VALUE : Math.max(0, Math.min(free / 2, free - total / 10));
+    }
+  }
+
+  /**
+   * Parses the JSON line of {@code kafka-log-dirs --describe}, to which the inspect program adds
+   * {@code totalBytes} and {@code usableBytes}.
+   */
+  static LogDirs of(String text) {
+    Map<Integer, List<Disk>> disks = new HashMap<>();
+    text.lines()
+        .filter(line -> line.startsWith("{") && line.contains("\"logDirs\""))
+        .flatMap(line ->
+            YamlReader.readOne("log dirs", line, YamlLimits.MANIFESTS, new Findings()).stream())
+        .flatMap(json -> json.itemsAt("brokers").stream())
+        .forEach(broker -> disks.put(
+            Digits.number(broker.textAt("broker"), 9),
+            broker.itemsAt("logDirs").stream().map(LogDirs::disk).toList()));
+    return new LogDirs(disks);
+  }
+
+  private static Disk disk(YamlNode directory) {
+    Map<String, Long> replicas = new HashMap<>();
+    for (YamlNode replica : directory.itemsAt("partitions")) {
+      replicas.put(replica.textAt("partition"), bytes(replica.textAt("size")));
+    }
+    return new Disk(
+        bytes(directory.textAt("totalBytes")), bytes(directory.textAt("usableBytes")), replicas);
+  }
+
+  /** Parses a number of bytes; returns 0 if the text is not such a number. */
+  static long bytes(String text) {
+    return !text.isEmpty() && text.length() < 19 && Digits.only(text) ? Long.parseLong(text) : 0;
+  }
+
+  private Stream<Disk> of(int broker) {
+    return disks.getOrDefault(broker, List.of()).stream();
+  }
+
+  /** Returns the size of a partition's largest replica. */
+  long size(Partition partition) {
+    return partition.replicas().stream()
+        .mapToLong(id -> size(partition, id))
+        .max()
+        .orElse(0);
+  }
+
+  long size(Partition partition, int broker) {
+    return of(broker)
+        .mapToLong(disk -> disk.replicas().getOrDefault(partition.name(), 0L))
+        .max()
+        .orElse(0);
+  }
+
+  /** Returns the total size of a broker's replicas. */
+  long used(int broker) {
+    return of(broker)
+        .flatMap(disk -> disk.replicas().values().stream())
+        .mapToLong(Long::longValue)
+        .sum();
+  }
+
+  /**
+   * Returns the disk with the least room, which limits a broker, because Kafka chooses the disk.
+   */
+  Optional<Disk> fullest(int broker) {
+    return of(broker).filter(disk -> disk.total() > 0).min(Comparator.comparingLong(Disk::room));
+  }
+
+  /**
+   * Returns whether the provisioner would copy a partition to a broker; true if that is unknown.
+   */
+  boolean hasRoom(int broker, Partition partition) {
+    return fullest(broker).map(disk -> size(partition) <= disk.room()).orElse(true);
+  }
+}

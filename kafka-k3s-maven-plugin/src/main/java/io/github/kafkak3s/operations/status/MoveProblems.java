@@ -1,0 +1,109 @@
+package io.github.kafkak3s.operations.status;
+
+import java.util.Comparator;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.Function;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/** Reports partition moves, the obstacles that stop them, and the remains of removed brokers. */
+record MoveProblems(StatusContext context, KafkaState kafka, Moves moves) {
+  /** How long a new provisioner pod may take to start its first batch. */
+  private static final int START_MINUTES = 3;
+
+  /** Returns the problems that need the user. */
+  List<Problem> obstacles() {
+    return Stream.of(noRoom(), tooFewBrokers(), stillRegistered())
+        .flatMap(Optional::stream)
+        .toList();
+  }
+
+  /**
+   * Reports offline partitions whose records are only on brokers that the manifests no longer have.
+   */
+  Optional<Problem> onlyOnRemovedBrokers() {
+    List<Partition> lost = kafka.partitions(this::needsRevert);
+    return lost.isEmpty()
+        ? Optional.empty()
+        : Optional.of(Causes.of(
+            context,
+            "removed too early",
+            Phrase.of(Partition.names(lost)),
+            brokers(lost, Partition::candidates)));
+  }
+
+  boolean needsRevert(Partition partition) {
+    return !partition.hasLeader()
+        && !partition.candidates().isEmpty()
+        && partition.candidates().stream().allMatch(context.committed()::isRemoved);
+  }
+
+  /** Reports the progress of a move, or that nothing carries it out. */
+  Optional<Problem> progress() {
+    if (!moves.isPending()) {
+      return Optional.empty();
+    }
+    boolean isExpected = moves.isActive()
+        || context
+            .provisioners()
+            .anyMatch(pod -> !context.isOlder(pod.readySince(), START_MINUTES));
+    return Optional.of(
+        isExpected
+            ? Causes.of(context, "moving", moves.progress())
+            : Causes.of(
+                context, "stalled move", moves.progress(), new ProvisionProblems(context).rerun()));
+  }
+
+  private Optional<Problem> noRoom() {
+    List<Partition> stuck = moves.blockedBy(Moves.Obstacle.NO_ROOM);
+    return stuck.stream()
+        .map(kafka.logDirs()::size)
+        .min(Comparator.naturalOrder())
+        .map(size ->
+            Causes.of(context, "no room", Phrase.of(Partition.names(stuck)), Sizes.format(size)));
+  }
+
+  private Optional<Problem> tooFewBrokers() {
+    List<Partition> stuck = moves.blockedBy(Moves.Obstacle.TOO_FEW_BROKERS);
+    if (stuck.isEmpty()) {
+      return Optional.empty();
+    }
+    String names = Phrase.of(Partition.names(stuck));
+    String leaving = brokers(
+        stuck,
+        each -> each.replicas().stream().filter(moves.declared()::isLeaving).toList());
+    boolean isRemoved = stuck.stream()
+        .flatMap(each -> each.replicas().stream())
+        .anyMatch(moves.declared().removed()::contains);
+    if (isRemoved || leaving.isEmpty()) {
+      return Optional.of(Causes.of(context, "too few brokers", names));
+    }
+    return Optional.of(Causes.of(context, "cannot drain", leaving, names));
+  }
+
+  private String brokers(List<Partition> partitions, Function<Partition, List<Integer>> ids) {
+    return Phrase.of(
+        context.committed().namesOf(partitions.stream().flatMap(each -> ids.apply(each).stream())));
+  }
+
+  private Optional<Problem> stillRegistered() {
+    CommittedManifests committed = context.committed();
+    List<Integer> ids = kafka.stoppedBrokers().stream()
+        .filter(id -> committed.isRemoved(id) && kafka.topics().replicasOn(id) == 0)
+        .toList();
+    if (ids.isEmpty()) {
+      return Optional.empty();
+    }
+    String commands = ids.stream()
+        .map(id -> committed.tool("kafka-cluster", "unregister", "--id " + id))
+        .collect(Collectors.joining("; "));
+    String brokers = Phrase.counted("broker", ids.stream().map(Object::toString).toList());
+    Problem problem = Causes.of(context, "still registered", brokers, commands);
+    return Optional.of(
+        kafka.brokers().isEmpty()
+            ? problem.seen(
+                "inferred from the observers of the quorum, because brokers.txt was not saved")
+            : problem);
+  }
+}

@@ -1,0 +1,184 @@
+package io.github.kafkak3s.operations.status;
+
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.EnumMap;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.TreeSet;
+
+/**
+ * The replicas that still have to move, derived from Kafka's state and the committed placement. The
+ * provisioner moves them in small batches, so Kafka lists only a few of them as reassignments.
+ */
+final class Moves {
+  /** A reason why a partition cannot get the replicas that it should have. */
+  enum Obstacle {
+    /** Every broker that stays already has a replica. */
+    TOO_FEW_BROKERS,
+    NO_ROOM
+  }
+
+  /** The provisioner sets this dynamic config on a broker until it has its share of replicas. */
+  private static final String UNDERFILLED = "replica.alter.log.dirs.io.max.bytes.per.second";
+
+  private static final String THROTTLE = "follower.replication.throttled.rate";
+
+  private final KafkaState kafka;
+  private final DeclaredState declared;
+
+  /** The committed brokers that may receive replicas. */
+  private final List<Integer> staying;
+
+  private final List<Partition> pending = new ArrayList<>();
+  private final Map<Obstacle, List<Partition>> blocked = new EnumMap<>(Obstacle.class);
+  private final Set<Integer> receivers = new TreeSet<>();
+  private final Map<Integer, String> racks = new HashMap<>();
+  private final boolean isRunning;
+
+  /** The estimated number of replicas that new brokers have yet to receive. */
+  private long share;
+
+  private long bytes;
+
+  Moves(CommittedManifests committed, KafkaState kafka) {
+    this.kafka = kafka;
+    this.declared = DeclaredState.of(committed);
+    this.staying =
+        committed.brokerIds().stream().filter(id -> !declared.isLeaving(id)).toList();
+    this.isRunning = kafka.topics().partitions().stream().anyMatch(Partition::isMoving);
+    kafka.brokers().forEach(broker -> racks.put(broker.id(), broker.rack()));
+    kafka.partitions(Partition::hasLeader).forEach(this::add);
+    staying.stream().filter(this::isUnderfilled).forEach(this::addShare);
+  }
+
+  private void add(Partition partition) {
+    List<Integer> kept =
+        partition.target().stream().filter(id -> !declared.isLeaving(id)).toList();
+    List<Integer> candidates = staying.stream().filter(id -> !kept.contains(id)).toList();
+    int missing = Math.max(0, declared.factor(partition) - kept.size());
+    int copies = Math.min(missing, candidates.size());
+    if (copies < missing) {
+      block(Obstacle.TOO_FEW_BROKERS, partition);
+    }
+    // Free space is conclusive only between batches, because a finished move frees some.
+    if (copies > 0 && !isRunning && !hasRoom(partition, kept, candidates)) {
+      block(Obstacle.NO_ROOM, partition);
+    } else if (partition.isMoving()
+        || copies > 0
+        || partition.target().size() > declared.factor(partition)) {
+      long size = kafka.logDirs().size(partition);
+      pending.add(partition);
+      bytes += copies * size;
+      receivers.addAll(copies > 0 ? candidates : List.of());
+      for (int id : partition.adding()) {
+        bytes += size - kafka.logDirs().size(partition, id);
+        receivers.add(id);
+      }
+    }
+  }
+
+  private void block(Obstacle obstacle, Partition partition) {
+    blocked.computeIfAbsent(obstacle, key -> new ArrayList<>()).add(partition);
+  }
+
+  /**
+   * While a rack has no replica of the partition, the provisioner uses only brokers in such racks.
+   */
+  private boolean hasRoom(Partition partition, List<Integer> kept, List<Integer> candidates) {
+    List<Integer> inNewRacks = candidates.stream()
+        .filter(id ->
+            rack(id).isEmpty() || kept.stream().noneMatch(other -> rack(other).equals(rack(id))))
+        .toList();
+    return (inNewRacks.isEmpty() ? candidates : inNewRacks)
+        .stream().anyMatch(id -> kafka.logDirs().hasRoom(id, partition));
+  }
+
+  private String rack(int broker) {
+    return racks.getOrDefault(broker, "");
+  }
+
+  /** The second condition covers the seconds before the provisioner has marked a new broker. */
+  private boolean isUnderfilled(int broker) {
+    return option(broker, UNDERFILLED).equals(Long.toString(Long.MAX_VALUE))
+        || declared.added().contains(broker)
+            && kafka.topics().replicasOn(broker) == 0
+            && staying.stream().anyMatch(other -> kafka.topics().replicasOn(other) > 1);
+  }
+
+  /**
+   * Assumes that a broker gets the average number of replicas in its rack, each of average size.
+   */
+  private void addShare(int broker) {
+    List<Integer> inRack =
+        staying.stream().filter(id -> rack(id).equals(rack(broker))).toList();
+    List<Integer> peers = inRack.size() > 1 ? inRack : staying;
+    long replicas = peers.stream().mapToLong(kafka.topics()::replicasOn).sum();
+    long missing = replicas / peers.size() - kafka.topics().replicasOn(broker);
+    if (missing > 0) {
+      long size = peers.stream().mapToLong(kafka.logDirs()::used).sum() / replicas;
+      share += missing;
+      bytes += missing * size;
+      receivers.add(broker);
+    }
+  }
+
+  private String option(int broker, String name) {
+    return kafka.options().stream()
+        .filter(option ->
+            option.broker().equals(Integer.toString(broker)) && option.name().equals(name))
+        .map(LiveOption::value)
+        .findFirst()
+        .orElse("");
+  }
+
+  /** Returns whether any replica is moving or can still be moved. */
+  boolean isPending() {
+    return !pending.isEmpty() || share > 0;
+  }
+
+  /** Returns whether Kafka is copying replicas, or the provisioner is between two batches. */
+  boolean isActive() {
+    return isRunning || throttle() > 0;
+  }
+
+  List<Partition> blockedBy(Obstacle obstacle) {
+    return blocked.getOrDefault(obstacle, List.of());
+  }
+
+  boolean isBlocked() {
+    return !blocked.isEmpty();
+  }
+
+  /** Returns the brokers that receive replicas now or may receive them later. */
+  Set<Integer> receivers() {
+    return receivers;
+  }
+
+  DeclaredState declared() {
+    return declared;
+  }
+
+  /** Returns the bytes per second that each receiving broker may copy; 0 without a throttle. */
+  private long throttle() {
+    return receivers.stream()
+        .mapToLong(id -> LogDirs.bytes(option(id, THROTTLE)))
+        .max()
+        .orElse(0);
+  }
+
+  /** Describes the remaining work, for example {@code 12 partitions and 1.5 GiB left}. */
+  String progress() {
+    long partitions = pending.size() + share;
+    String text =
+        (share > 0 ? "about " : "") + partitions + (partitions == 1 ? " partition" : " partitions")
+            + (kafka.logDirs().disks().isEmpty() ? "" : " and " + Sizes.format(bytes)) + " left";
+    long throttle = throttle();
+    return throttle == 0 || bytes == 0
+        ? text
+        : text + ", " + Times.format(Duration.ofSeconds(bytes / throttle / receivers.size() + 1))
+            + " or more at " + Sizes.format(throttle) + "/s per broker";
+  }
+}

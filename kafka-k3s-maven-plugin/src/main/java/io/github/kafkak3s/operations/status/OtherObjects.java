@@ -1,0 +1,85 @@
+package io.github.kafkak3s.operations.status;
+
+import io.github.kafkak3s.manifests.objects.K8sObject;
+import io.github.kafkak3s.operations.kubectl.Background;
+import io.github.kafkak3s.operations.kubectl.QueryResult;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Set;
+import java.util.TreeSet;
+import java.util.concurrent.CompletableFuture;
+import java.util.stream.Collectors;
+
+/**
+ * The existence of committed objects whose content {@code status} does not read, such as Traefik
+ * routes, Certificates and admission policies.
+ *
+ * @param missing the objects that do not exist
+ * @param unknownKinds the kinds that could not be queried
+ */
+record OtherObjects(List<K8sObject> missing, Set<String> unknownKinds) {
+  /** Queries each kind separately, because a kind without a CRD fails the whole command. */
+  static OtherObjects of(StatusContext context, List<K8sObject> committed) {
+    Map<List<K8sObject>, CompletableFuture<QueryResult>> answers = new LinkedHashMap<>();
+    committed.stream()
+        .filter(object -> isExpected(context, object))
+        .collect(Collectors.groupingBy(
+            object -> List.of(object.kind(), object.group(), object.namespace()),
+            LinkedHashMap::new,
+            Collectors.toList()))
+        .values()
+        .forEach(objects -> answers.put(objects, Background.run(() -> query(context, objects))));
+    List<K8sObject> missing = new ArrayList<>();
+    Set<String> unknown = new TreeSet<>();
+    answers.forEach((objects, future) -> {
+      QueryResult answer = future.join();
+      if (answer.error().isEmpty() || answer.isUnknownKind()) {
+        List<String> existing = answer.text().lines().toList();
+        objects.stream()
+            .filter(object -> !existing.contains(reference(object)))
+            .forEach(missing::add);
+      } else {
+        unknown.add(objects.get(0).kind());
+      }
+    });
+    return new OtherObjects(missing, unknown);
+  }
+
+  /** Hooks and Jobs with a TTL are deleted by design, and any live object proves its namespace. */
+  private static boolean isExpected(StatusContext context, K8sObject object) {
+    return !object.name().isEmpty()
+        && object.node().textAt("spec", "ttlSecondsAfterFinished").isEmpty()
+        && !object.annotations().containsKey("argocd.argoproj.io/hook")
+        && !object.annotations().containsKey("helm.sh/hook")
+        && !(object.is("Namespace") && object.name().equals(context.committed().namespace()));
+  }
+
+  private static QueryResult query(StatusContext context, List<K8sObject> objects) {
+    K8sObject first = objects.get(0);
+    if (!first.is("Secret")) {
+      return context
+          .queries()
+          .existing(
+              first.namespace(), objects.stream().map(OtherObjects::reference).toList());
+    }
+    // kubectl fetches the content of a Secret even to print its name, but not for the table.
+    QueryResult table = context.queries().secrets();
+    return table.isEmpty()
+            || !K8sObject.maybeSameNamespace(
+                first.namespace(), context.committed().namespace())
+        ? QueryResult.none("not listed")
+        : new QueryResult(table.text().replaceAll("(?m)^(\\S+).*", "secret/$1"), table.error());
+  }
+
+  /**
+   * Returns an object's name as kubectl prints it, such as
+   * {@code podmonitor.monitoring.coreos.com/kafka}.
+   */
+  static String reference(K8sObject object) {
+    return object.kind().toLowerCase(Locale.ROOT)
+        + (object.group().isEmpty() ? "" : "." + object.group()) + "/" + object.name();
+  }
+}

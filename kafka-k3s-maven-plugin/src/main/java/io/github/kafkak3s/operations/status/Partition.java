@@ -1,0 +1,63 @@
+package io.github.kafkak3s.operations.status;
+
+import java.util.Collection;
+import java.util.List;
+
+/**
+ * The state of a partition. All lists hold broker ids.
+ *
+ * @param replicas the brokers with a replica; during a reassignment, both the old and the new ones
+ * @param eligible the eligible leader replicas (ELR), which may become leader although they left
+ *     the ISR
+ * @param adding the replicas that a running reassignment adds
+ * @param removing the replicas that a running reassignment removes
+ * @param minimum {@code min.insync.replicas}, which Kafka caps at the number of replicas
+ */
+record Partition(
+    String topic,
+    String name,
+    boolean hasLeader,
+    List<Integer> replicas,
+    List<Integer> inSync,
+    List<Integer> eligible,
+    List<Integer> adding,
+    List<Integer> removing,
+    int minimum) {
+
+  /** Returns the replicas that have fallen behind. Copies of a reassignment do not count. */
+  List<Integer> outOfSync() {
+    return replicas.stream()
+        .filter(id -> !inSync.contains(id) && !adding.contains(id))
+        .toList();
+  }
+
+  /**
+   * Returns the brokers that can become leader. At least one must come back if the partition is
+   * offline.
+   */
+  List<Integer> candidates() {
+    return !inSync.isEmpty() ? inSync : !eligible.isEmpty() ? eligible : outOfSync();
+  }
+
+  boolean isReadOnly() {
+    return hasLeader && inSync.size() < Math.min(minimum, replicas.size());
+  }
+
+  boolean isMoving() {
+    return !adding.isEmpty() || !removing.isEmpty();
+  }
+
+  /** Returns the replication factor before any running reassignment. */
+  int factor() {
+    return replicas.size() - adding.size();
+  }
+
+  /** Returns the replicas after any running reassignment. */
+  List<Integer> target() {
+    return replicas.stream().filter(id -> !removing.contains(id)).toList();
+  }
+
+  static List<String> names(Collection<Partition> partitions) {
+    return partitions.stream().map(Partition::name).toList();
+  }
+}

@@ -1,0 +1,22 @@
+package io.github.kafkak3s.operations.status;
+
+import java.util.List;
+import java.util.Locale;
+
+/** Formats numbers of bytes. */
+final class Sizes {
+  private static final List<String> UNITS = List.of("KiB", "MiB", "GiB", "TiB");
+
+  private Sizes() {}
+
+  /** Returns a size such as {@code 512 B} or {@code 1.5 GiB}. */
+  static String format(long bytes) {
+    String text = bytes + " B";
+    double value = bytes;
+    for (int i = 0; i < UNITS.size() && value >= 1024; i++) {
+      value /= 1024;
+      text = String.format(Locale.ROOT, "%.1f %s", value, UNITS.get(i));
+    }
+    return text;
+  }
+}

@@ -1,0 +1,90 @@
+package io.github.kafkak3s.operations.status;
+
+import io.github.kafkak3s.core.diagnostics.Digits;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
+
+/**
+ * The topics of the running cluster.
+ *
+ * @param isKnown whether Kafka has listed its topics; if so, a topic that is not here does not
+ *     exist
+ * @param configs the config overrides, keyed by topic; absent for a topic without a header line
+ */
+record Topics(
+    boolean isKnown, List<Partition> partitions, Map<String, Map<String, String>> configs) {
+  static final Topics UNKNOWN = new Topics(false, List.of(), Map.of());
+
+  /** The inspect program prints this line, because an empty list looks like a failed query. */
+  private static final String NONE = "The cluster has no topics.";
+
+  private static final Pattern HEADER = Pattern.compile("Topic: (\\S+)\\s.*?Configs: ?(.*)");
+
+  private static final Pattern PARTITION = Pattern.compile(
+      "\\s*Topic: (\\S+)\\s+Partition: ([0-9]+)\\s+Leader: (\\S+)(\\s+Replicas: .*)");
+
+  private static final Pattern BROKERS =
+      Pattern.compile("\\s((?:Adding |Removing )?Replicas|Isr|Elr): ?([0-9,]*)");
+
+  /** Matches the start of a config property. Values such as {@code compact,delete} have commas. */
+  private static final Pattern CONFIG_START = Pattern.compile(",(?=[a-z][\\w.]*=)");
+
+  /** Parses the output of {@code kafka-topics --describe}, ignoring all other lines. */
+  static Topics of(String text) {
+    List<Partition> partitions = new ArrayList<>();
+    Map<String, Map<String, String>> configs = new HashMap<>();
+    for (String line : text.lines().toList()) {
+      Matcher partition = PARTITION.matcher(line);
+      Matcher header = HEADER.matcher(line);
+      if (partition.matches()) {
+        partitions.add(partition(partition, configs.getOrDefault(partition.group(1), Map.of())));
+      } else if (header.matches()) {
+        configs.put(
+            header.group(1),
+            DeclaredState.settings(List.of(CONFIG_START.split(header.group(2).strip()))));
+      }
+    }
+    return new Topics(
+        !partitions.isEmpty() || text.contains(NONE), List.copyOf(partitions), configs);
+  }
+
+  private static Partition partition(Matcher line, Map<String, String> config) {
+    Map<String, List<Integer>> brokers = new HashMap<>();
+    BROKERS
+        .matcher(line.group(4))
+        .results()
+        .forEach(field -> brokers.put(field.group(1), ids(field.group(2))));
+    return new Partition(
+        line.group(1),
+        line.group(1) + "-" + line.group(2),
+        Digits.number(line.group(3), 9) >= 0,
+        brokers.getOrDefault("Replicas", List.of()),
+        brokers.getOrDefault("Isr", List.of()),
+        brokers.getOrDefault("Elr", List.of()),
+        brokers.getOrDefault("Adding Replicas", List.of()),
+        brokers.getOrDefault("Removing Replicas", List.of()),
+        Math.max(1, Digits.number(config.getOrDefault("min.insync.replicas", ""), 4)));
+  }
+
+  private static List<Integer> ids(String text) {
+    return Stream.of(text.split(","))
+        .map(id -> Digits.number(id, 9))
+        .filter(id -> id >= 0)
+        .toList();
+  }
+
+  /** Returns whether the list is the full description, and not a selection of partitions. */
+  boolean isComplete() {
+    return isKnown && partitions.stream().map(Partition::topic).allMatch(configs::containsKey);
+  }
+
+  /** Returns the number of replicas on a broker, including those that it is still copying. */
+  long replicasOn(int broker) {
+    return partitions.stream().filter(each -> each.replicas().contains(broker)).count();
+  }
+}

@@ -1,0 +1,73 @@
+package io.github.kafkak3s.operations.status;
+
+import com.google.common.jimfs.Configuration;
+import com.google.common.jimfs.Jimfs;
+import io.github.kafkak3s.CaseFiles;
+import io.github.kafkak3s.compiler.KafkaCompiler;
+import io.github.kafkak3s.core.diagnostics.Findings;
+import io.github.kafkak3s.manifests.bundle.Bundle;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.Map;
+
+/** Compiles bundles whose desired state has an added, draining or removed broker. */
+final class ScaledBundles {
+  private static final String KAFKA_YAML = """
+      apiVersion: kafka-k3s/v1
+      kind: KafkaCluster
+      metadata: {name: kafka}
+      spec:
+        version: 4.3.1
+        %s
+        nodePools:
+          kafka: {firstNodeId: 0, replicas: 3, storage: {size: 10Gi}}
+          %s
+      """;
+
+  private static final String POOL =
+      "more: {roles: [broker], firstNodeId: 100, replicas: 1, storage: {size: 10Gi}}";
+
+  private static final String THREE = KAFKA_YAML.formatted("topics: {t: {partitions: 1}}", "");
+  private static final String FOUR = KAFKA_YAML.formatted("topics: {t: {partitions: 1}}", POOL);
+
+  private static final String TOPICS = "topics: {notes: {partitions: 2, replicationFactor: 2,"
+      + " config: {min.insync.replicas: 1, min.cleanable.dirty.ratio: '0.50', cleanup.policy: 'compact,delete'}}}";
+
+  /** A kafka.yaml, and the line that earlier commits have added to its desired state. */
+  private record Source(String kafkaYaml, String placement) {}
+
+  /** The fourth broker is {@code kafka-more-0}, with the id 100. */
+  private static final Map<String, Source> SOURCES = Map.of(
+      "one-topic", new Source(KAFKA_YAML.formatted(TOPICS, ""), ""),
+      "broker-added", new Source(FOUR, "added 100"),
+      "broker-draining", new Source(FOUR, "drain 100"),
+      "broker-removed", new Source(THREE, "removed 100"),
+      "controller-draining", new Source(THREE, "drain 2"));
+
+  private ScaledBundles() {}
+
+  static boolean has(String name) {
+    return SOURCES.containsKey(name);
+  }
+
+  /** Returns the directory with the manifests of a bundle. */
+  static Path deploy(String name) throws IOException {
+    Source source = SOURCES.get(name);
+    Path project =
+        Files.createDirectories(Jimfs.newFileSystem(Configuration.unix()).getPath("/" + name));
+    Path file = Files.writeString(project.resolve("kafka.yaml"), source.kafkaYaml());
+    Findings findings = new Findings();
+    Bundle bundle = KafkaCompiler.compile(project, file, findings)
+        .orElseThrow(() -> new AssertionError(findings.sorted()))
+        .bundles()
+        .get(0);
+    Path deploy = project.resolve("deploy");
+    CaseFiles.replace(deploy, bundle.files());
+    Path state = deploy.resolve("kafka-provision-configmap.yaml");
+    String key = "cluster.state: |\n";
+    Files.writeString(
+        state, Files.readString(state).replace(key, key + "    " + source.placement() + "\n"));
+    return deploy;
+  }
+}
