@@ -64,6 +64,7 @@ public final class ExternalAccessMismatch implements LintRule {
       for (ExternalAccess access : forClients(bundle, routes, node)) {
         if (access.object().is("IngressRouteTCP")) {
           checkTraefikRoute(access, reporter);
+          TraefikHosts.check(access.object(), routes, reporter);
         }
       }
     }
