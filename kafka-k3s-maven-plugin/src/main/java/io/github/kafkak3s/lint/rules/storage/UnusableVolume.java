@@ -171,6 +171,26 @@ public final class UnusableVolume implements LintRule {
           .consequence("the provisioner rejects the claim: claim and pod stay Pending")
           .help("remove the selector");
     }
+    if (claim.isTemplate()) {
+      claim.object().node().itemsAt("spec", "template", "spec", "tolerations").stream()
+          .filter(UnusableVolume::toleratesCustomNoExecuteTaint)
+          .forEach(toleration -> reporter
+              .at(
+                  toleration.at("effect").place(),
+                  "storage class %s cannot create volumes on nodes with the NoExecute taint %s"
+                      .formatted(name, toleration.textAt("key")))
+              .consequence("the kubelet rejects the provisioner's helper pod, which lacks the"
+                  + " toleration: new claims on such a node stay Pending")
+              .help("change the effect of the taint and of the toleration to NoSchedule"));
+    }
+  }
+
+  /** Ignores the taints that Kubernetes sets itself, for example on an unreachable node. */
+  private static boolean toleratesCustomNoExecuteTaint(YamlNode toleration) {
+    String key = toleration.textAt("key");
+    return toleration.textAt("effect").equals("NoExecute")
+        && !key.isEmpty()
+        && !key.startsWith("node.kubernetes.io/");
   }
 
   /**
