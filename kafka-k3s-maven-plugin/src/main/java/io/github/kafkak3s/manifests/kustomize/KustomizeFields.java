@@ -33,7 +33,8 @@ record KustomizeFields(Layer layer, ListedFiles files, K8sObject kustomization) 
     each(this::labels, "labels");
     add(
         fields.at("commonLabels"),
-        FieldSpecs.of(layer, "labels", "templateLabels", "commonLabels"));
+        FieldSpecs.of(
+            layer, "labels", "templateLabels", "volumeClaimTemplateLabels", "commonLabels"));
     add(fields.at("commonAnnotations"), FieldSpecs.of(layer, "commonAnnotations"));
     each(patches::apply, "patchesJson6902");
     each(this::replicas, "replicas");
@@ -88,6 +89,10 @@ record KustomizeFields(Layer layer, ListedFiles files, K8sObject kustomization) 
   private void labels(YamlNode entry) {
     boolean isSelecting = entry.textAt("includeSelectors").equals("true");
     boolean isOfTemplates = isSelecting || entry.textAt("includeTemplates").equals("true");
+    // Before Kustomize had this field (API 0.21.3), includeTemplates also labelled claim templates.
+    String ofClaims = entry.textAt("includeVolumeClaimTemplates");
+    boolean isOfClaims =
+        ofClaims.isEmpty() ? isOfTemplates : isSelecting || ofClaims.equals("true");
     add(entry.at("pairs"), new FieldSpecs(entry.itemsAt("fields")));
     add(
         entry.at("pairs"),
@@ -95,6 +100,7 @@ record KustomizeFields(Layer layer, ListedFiles files, K8sObject kustomization) 
             layer,
             "labels",
             isOfTemplates ? "templateLabels" : "",
+            isOfClaims ? "volumeClaimTemplateLabels" : "",
             isSelecting ? "commonLabels" : ""));
   }
 

@@ -31,10 +31,13 @@ labels: [{path: metadata/labels, create: true}]
 templateLabels:
 - {kind: DaemonSet|Deployment|ReplicaSet|ReplicationController, path: spec/template/metadata/labels, create: true}
 - {kind: StatefulSet, group: apps, path: spec/template/metadata/labels, create: true}
-- {kind: StatefulSet, group: apps, path: "spec/volumeClaimTemplates[]/metadata/labels", create: true}
 - {kind: Job, group: batch, path: spec/template/metadata/labels, create: true}
 - {kind: CronJob, group: batch, path: spec/jobTemplate/metadata/labels, create: true}
 - {kind: CronJob, group: batch, path: spec/jobTemplate/spec/template/metadata/labels, create: true}
+
+# Applied if includeVolumeClaimTemplates or includeSelectors is set.
+volumeClaimTemplateLabels:
+- {kind: StatefulSet, group: apps, path: "spec/volumeClaimTemplates[]/metadata/labels", create: true}
 
 # Applied if includeSelectors is set.
 commonLabels:

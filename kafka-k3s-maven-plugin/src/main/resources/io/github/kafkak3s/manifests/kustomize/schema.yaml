@@ -24,6 +24,7 @@ kustomization:
   - pairs: *pairs
     includeSelectors: flag
     includeTemplates: flag
+    includeVolumeClaimTemplates: flag
     fields: &specs [{group: text, version: text, kind: text, path: text, create: flag}]
   patchesStrategicMerge: [text]
   patches: &patches
