@@ -2,6 +2,7 @@ package io.github.kafkak3s.compiler.cluster;
 
 import static io.github.kafkak3s.core.diagnostics.InputRules.MISSING_FIELD;
 import static io.github.kafkak3s.core.diagnostics.InputRules.WRONG_TYPE;
+import static io.github.kafkak3s.core.diagnostics.UserRules.BLOCKED_NAMESPACE;
 import static io.github.kafkak3s.core.diagnostics.UserRules.INVALID_ACL;
 import static io.github.kafkak3s.core.diagnostics.UserRules.MISSING_TOPIC;
 import static io.github.kafkak3s.core.diagnostics.UserRules.STREAMS_WITHOUT_CREATE;
@@ -206,7 +207,7 @@ final class SecurityResolver {
             .map(client -> client.value().value(NetworkPolicySpec.Client.NAMESPACE))
             .noneMatch(namespace.value()::equals))
         .ifPresent(clients -> findings.add(
-            WRONG_TYPE,
+            BLOCKED_NAMESPACE,
             namespace.place(),
             "pods in namespace %s cannot connect: it is not in networkPolicy.clients"
                 .formatted(namespace.value()),

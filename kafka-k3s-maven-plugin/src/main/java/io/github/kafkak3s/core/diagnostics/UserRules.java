@@ -6,6 +6,7 @@ public final class UserRules {
   public static final Rule INVALID_ACL = RuleTable.rule("KK3108");
   public static final Rule MISSING_TOPIC = RuleTable.rule("KK3109");
   public static final Rule STREAMS_WITHOUT_CREATE = RuleTable.rule("KK3113");
+  public static final Rule BLOCKED_NAMESPACE = RuleTable.rule("KK5014");
 
   private UserRules() {}
 }
