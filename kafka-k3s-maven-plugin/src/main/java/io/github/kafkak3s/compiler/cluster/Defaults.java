@@ -45,7 +45,8 @@ public record Defaults(
     READINESS_AGENT("the readiness probe starts no JVM, and works with any number of topics"),
     CERTIFICATE_RELOAD("a renewed certificate needs no restart, and a container that restarts "
         + "during a rolling update keeps the configuration of its pod"),
-    PROGRAM_CONFIG_MAPS("node.jar has a ConfigMap of its own, with its SHA-256");
+    PROGRAM_CONFIG_MAPS("node.jar has a ConfigMap of its own, with its SHA-256, pods on the host "
+        + "network can connect, and the certificate alert outlasts a new exporter pod");
 
     private final String change;
 

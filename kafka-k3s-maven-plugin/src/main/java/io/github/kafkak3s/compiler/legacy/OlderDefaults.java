@@ -22,6 +22,10 @@ public final class OlderDefaults implements Compatibility {
   public OlderDefaults(Cluster cluster) {
     this.cluster = cluster;
     this.defaults = cluster.defaults();
+    if (!defaults.since(Level.PROGRAM_CONFIG_MAPS)) {
+      downgrades.add(new BeforeHostNetworkClients(cluster));
+      downgrades.add(new BeforeAggregatedCertificateAlert());
+    }
     for (int number = Level.newest().number(); number > defaults.level().number(); number--) {
       downgrades.add(undo(Level.ofNumber(number)));
     }

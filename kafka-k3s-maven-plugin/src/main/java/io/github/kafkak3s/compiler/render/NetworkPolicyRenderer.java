@@ -22,7 +22,7 @@ import java.util.Optional;
  * Prometheus, and the inter-broker port to the provisioner and the backup Jobs. A second policy
  * opens the exporter to Prometheus. Egress is not restricted.
  */
-final class NetworkPolicyRenderer {
+public final class NetworkPolicyRenderer {
   private NetworkPolicyRenderer() {}
 
   static NetworkPolicy render(Cluster cluster) {
@@ -105,26 +105,24 @@ final class NetworkPolicyRenderer {
   }
 
   /**
-   * Returns peers for all pods in the given namespaces, or in all namespaces if the list is empty.
+   * Returns peers for all pods in the given namespaces. A rule without peers admits every source,
+   * including pods on the host network, which no selector matches.
    */
   private static List<NetworkPolicyPeer> peers(List<String> namespaces) {
     List<NetworkPolicyPeer> peers = new ArrayList<>();
-    if (namespaces.isEmpty()) {
-      peers.add(namespaces(Map.of()));
-    }
     for (String name : namespaces) {
       peers.add(namespaces(Map.of("kubernetes.io/metadata.name", name)));
     }
     return peers;
   }
 
-  private static NetworkPolicyPeer namespaces(Map<String, String> labels) {
+  public static NetworkPolicyPeer namespaces(Map<String, String> labels) {
     NetworkPolicyPeer peer = new NetworkPolicyPeer();
     peer.setNamespaceSelector(Labels.selector(new LinkedHashMap<>(labels)));
     return peer;
   }
 
-  private static List<NetworkPolicyPort> ports(Cluster cluster, Listener.Purpose purpose) {
+  public static List<NetworkPolicyPort> ports(Cluster cluster, Listener.Purpose purpose) {
     List<NetworkPolicyPort> ports = new ArrayList<>();
     for (Listener listener : cluster.listenersFor(purpose)) {
       ports.add(port(listener.port()));

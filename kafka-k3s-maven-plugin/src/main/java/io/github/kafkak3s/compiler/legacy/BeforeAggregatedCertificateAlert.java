@@ -1,0 +1,20 @@
+package io.github.kafkak3s.compiler.legacy;
+
+import io.fabric8.kubernetes.api.model.GenericKubernetesResource;
+import io.fabric8.kubernetes.api.model.HasMetadata;
+import io.github.kafkak3s.core.yaml.JsonWriter;
+
+/** Undoes part of level 8: the certificate alert compares the series of one exporter pod. */
+record BeforeAggregatedCertificateAlert() implements Downgrade {
+  @Override
+  public void other(HasMetadata object) {
+    if (object instanceof GenericKubernetesResource rule
+        && rule.getKind().equals("PrometheusRule")) {
+      String spec = JsonWriter.write(rule.getAdditionalProperties().get("spec"));
+      Downgrade.setSpec(
+          rule,
+          spec.replace("}) < 604800 < max(max_over_time(", "} < 604800 < max_over_time(")
+              .replace("[30d])) / 4", "[30d]) / 4)"));
+    }
+  }
+}

@@ -1,0 +1,32 @@
+package io.github.kafkak3s.compiler.legacy;
+
+import io.fabric8.kubernetes.api.model.HasMetadata;
+import io.fabric8.kubernetes.api.model.networking.v1.NetworkPolicy;
+import io.fabric8.kubernetes.api.model.networking.v1.NetworkPolicyIngressRule;
+import io.github.kafkak3s.compiler.cluster.Cluster;
+import io.github.kafkak3s.compiler.cluster.Listener;
+import io.github.kafkak3s.compiler.render.NetworkPolicyRenderer;
+import java.util.List;
+import java.util.Map;
+
+/**
+ * Undoes part of level 8: ports that are open to all pods select all namespaces, which excludes
+ * pods on the host network.
+ */
+record BeforeHostNetworkClients(Cluster cluster) implements Downgrade {
+  @Override
+  public void other(HasMetadata object) {
+    if (object instanceof NetworkPolicy policy) {
+      for (NetworkPolicyIngressRule rule : policy.getSpec().getIngress()) {
+        if (rule.getFrom().isEmpty() && !isExternal(policy, rule)) {
+          rule.setFrom(List.of(NetworkPolicyRenderer.namespaces(Map.of())));
+        }
+      }
+    }
+  }
+
+  private boolean isExternal(NetworkPolicy policy, NetworkPolicyIngressRule rule) {
+    return policy.getMetadata().getName().equals(cluster.name())
+        && rule.getPorts().equals(NetworkPolicyRenderer.ports(cluster, Listener.Purpose.EXTERNAL));
+  }
+}
