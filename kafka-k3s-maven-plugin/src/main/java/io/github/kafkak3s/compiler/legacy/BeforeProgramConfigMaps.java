@@ -3,16 +3,21 @@ package io.github.kafkak3s.compiler.legacy;
 import io.fabric8.kubernetes.api.model.ConfigMap;
 import io.fabric8.kubernetes.api.model.HasMetadata;
 import io.fabric8.kubernetes.api.model.Volume;
+import io.fabric8.kubernetes.api.model.apps.Deployment;
 import io.fabric8.kubernetes.api.model.apps.StatefulSet;
 import io.github.kafkak3s.compiler.cluster.Cluster;
 import io.github.kafkak3s.compiler.cluster.Pool;
 import io.github.kafkak3s.compiler.cluster.Program;
 import io.github.kafkak3s.compiler.render.AdmissionPolicyRenderer;
+import io.github.kafkak3s.compiler.render.ExporterRenderer;
 import io.github.kafkak3s.compiler.render.ProgramRenderer;
 import io.github.kafkak3s.compiler.render.Volumes;
 import java.util.List;
 
-/** Undoes level 8: {@code node.jar} is part of the ConfigMap of each pool that runs it. */
+/**
+ * Undoes level 8: {@code node.jar} is part of the ConfigMap of each pool that runs it, and
+ * {@code format} and the exporter have no CPU limit.
+ */
 record BeforeProgramConfigMaps(Cluster cluster) implements Downgrade {
   static boolean isNodeProgram(Cluster cluster, HasMetadata object) {
     return object instanceof ConfigMap
@@ -30,6 +35,7 @@ record BeforeProgramConfigMaps(Cluster cluster) implements Downgrade {
   public void statefulSet(StatefulSet set, Pool pool) {
     List<Volume> volumes = Downgrade.pod(set).getVolumes();
     volumes.set(0, Volumes.configMap(volumes.get(0).getName(), pool.configMapName()));
+    Downgrade.removeCpuLimit(Downgrade.formatContainer(set));
   }
 
   @Override
@@ -41,6 +47,10 @@ record BeforeProgramConfigMaps(Cluster cluster) implements Downgrade {
 
   @Override
   public void other(HasMetadata object) {
+    if (object instanceof Deployment exporter
+        && exporter.getMetadata().getName().equals(ExporterRenderer.name(cluster))) {
+      exporter.getSpec().getTemplate().getSpec().getContainers().forEach(Downgrade::removeCpuLimit);
+    }
     if (object.getKind().equals(AdmissionPolicyRenderer.POLICY)) {
       Downgrade.setSpec(object, withoutNodeProgram(AdmissionPolicyRenderer.spec(cluster), cluster));
     }

@@ -38,6 +38,10 @@ interface Downgrade {
     return pod(set).getInitContainers().get(0);
   }
 
+  static void removeCpuLimit(Container container) {
+    container.getResources().getLimits().remove("cpu");
+  }
+
   /** Rewrites the collector config if the object is the Deployment of the metrics exporter. */
   static void editExporterConfig(Cluster cluster, HasMetadata object, UnaryOperator<String> edit) {
     if (object instanceof Deployment deployment

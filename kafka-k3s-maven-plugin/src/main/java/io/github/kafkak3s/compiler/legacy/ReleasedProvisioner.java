@@ -1,12 +1,15 @@
 package io.github.kafkak3s.compiler.legacy;
 
+import io.fabric8.kubernetes.api.model.Container;
 import io.fabric8.kubernetes.api.model.HasMetadata;
+import io.fabric8.kubernetes.api.model.PodSpec;
 import io.fabric8.kubernetes.api.model.apps.Deployment;
 import io.github.kafkak3s.compiler.cluster.Cluster;
 import io.github.kafkak3s.compiler.cluster.Defaults.Level;
 import io.github.kafkak3s.compiler.cluster.Program;
 import io.github.kafkak3s.compiler.render.ProgramRenderer;
 import io.github.kafkak3s.compiler.render.ProvisionRenderer;
+import java.util.List;
 
 /**
  * Restores the provisioner of levels 4 to 7. A bundle keeps it, with its committed jar, for as long
@@ -19,10 +22,22 @@ record ReleasedProvisioner(Cluster cluster) implements Downgrade {
     if (name.equals(ProgramRenderer.name(cluster, Program.PROVISION))) {
       object.getMetadata().getAnnotations().remove(ProgramRenderer.SHA_256);
     } else if (object instanceof Deployment deployment
-        && name.equals(ProvisionRenderer.name(cluster))
-        && !cluster.isScaledUp()
-        && !cluster.defaults().since(Level.IN_SYNC_READINESS)) {
-      deployment.getSpec().setProgressDeadlineSeconds(null);
+        && name.equals(ProvisionRenderer.name(cluster))) {
+      restorePod(deployment.getSpec().getTemplate().getSpec());
+      if (!cluster.isScaledUp() && !cluster.defaults().since(Level.IN_SYNC_READINESS)) {
+        deployment.getSpec().setProgressDeadlineSeconds(null);
+      }
     }
+  }
+
+  /** The init container did all the work, and there was no mover, DNS config or CPU limit. */
+  private static void restorePod(PodSpec pod) {
+    Container provision = pod.getInitContainers().get(0);
+    Container idle = pod.getContainers().get(0);
+    provision.getCommand().remove("--apply");
+    Downgrade.removeCpuLimit(provision);
+    Downgrade.removeCpuLimit(idle);
+    pod.setContainers(List.of(idle));
+    pod.setDnsConfig(null);
   }
 }

@@ -58,8 +58,9 @@ public final class Containers {
         MountPaths.config(FormatScript.SCRIPT_KEY)));
     container.setArgs(List.of(MountPaths.COPY));
     container.setVolumeMounts(Volumes.mountsOfFormat(cluster, pool));
-    container.setResources(
-        resources(Map.of("cpu", "100m", "memory", "256Mi"), Map.of("memory", "256Mi")));
+    // Depends only on the pool, so that a CPU limit in one pool does not restart the others.
+    Map<String, String> limits = limits(List.of(pool), "500m", "256Mi");
+    container.setResources(resources(Map.of("cpu", "100m", "memory", "256Mi"), limits));
     return container;
   }
 
@@ -184,6 +185,20 @@ public final class Containers {
     port.setContainerPort(number);
     port.setProtocol("TCP");
     return port;
+  }
+
+  /**
+   * Returns the limits of a container outside the Kafka pods. It has a CPU limit only if a pool has
+   * one, because a ResourceQuota on {@code limits.cpu} rejects containers without a limit.
+   */
+  static Map<String, String> helperLimits(Cluster cluster, String cpu, String memory) {
+    return limits(cluster.pools(), cpu, memory);
+  }
+
+  private static Map<String, String> limits(List<Pool> pools, String cpu, String memory) {
+    return pools.stream().anyMatch(pool -> pool.resources().limits().containsKey("cpu"))
+        ? Map.of("cpu", cpu, "memory", memory)
+        : Map.of("memory", memory);
   }
 
   public static ResourceRequirements resources(

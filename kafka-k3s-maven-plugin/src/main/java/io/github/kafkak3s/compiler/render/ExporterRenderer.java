@@ -112,8 +112,9 @@ public final class ExporterRenderer {
     container.setPorts(List.of(Containers.port(Metrics.PORT_NAME, PORT)));
     container.setReadinessProbe(Probes.tcpProbe(Metrics.PORT_NAME, 10, 5, 3));
     container.setLivenessProbe(Probes.tcpProbe(Metrics.PORT_NAME, 10, 5, 6));
-    container.setResources(
-        Containers.resources(Map.of("cpu", "20m", "memory", "128Mi"), Map.of("memory", "256Mi")));
+    container.setResources(Containers.resources(
+        Map.of("cpu", "20m", "memory", "128Mi"),
+        Containers.helperLimits(cluster, "500m", "256Mi")));
     container.setVolumeMounts(Volumes.mountsOfExporter(cluster));
     return container;
   }

@@ -3,7 +3,10 @@ package io.github.kafkak3s.compiler.render;
 import io.fabric8.kubernetes.api.model.ConfigMap;
 import io.fabric8.kubernetes.api.model.Container;
 import io.fabric8.kubernetes.api.model.IntOrString;
+import io.fabric8.kubernetes.api.model.PodDNSConfig;
+import io.fabric8.kubernetes.api.model.PodDNSConfigOption;
 import io.fabric8.kubernetes.api.model.PodSpec;
+import io.fabric8.kubernetes.api.model.ResourceRequirements;
 import io.fabric8.kubernetes.api.model.apps.Deployment;
 import io.fabric8.kubernetes.api.model.apps.DeploymentSpec;
 import io.fabric8.kubernetes.api.model.apps.DeploymentStrategy;
@@ -20,15 +23,20 @@ import java.util.Map;
  * Renders the provisioner, which applies topics and users to the running cluster: the desired
  * state, the jar, and a Deployment that runs it in the Kafka image.
  *
- * <p>The provisioner is an init container, and the pod idles afterwards. It therefore runs on every
- * state change, including a rollback, for which an already completed Job would not run again.
+ * <p>An init container applies topics and users, so the pod is ready once they exist. It runs on
+ * every state change, including a rollback, for which a completed Job would not run again. The
+ * container {@code mover} then moves replicas, for hours if necessary, without affecting readiness.
  */
 public final class ProvisionRenderer {
   public static final String CONTAINER = "provision";
 
+  private static final String MOVER = "mover";
   private static final String MAIN_CLASS = "io.github.kafkak3s.provision.Provision";
 
-  private static final int MAX_COPY_SECONDS = 7 * 24 * 60 * 60;
+  /** Runs the mover, and frees its memory when it is done. A failure restarts the container. */
+  private static final String RUN_THEN_IDLE = "\"$@\" && exec tail -f /dev/null";
+
+  private static final int MAX_WAIT_SECONDS = 7 * 24 * 60 * 60;
 
   private ProvisionRenderer() {}
 
@@ -74,16 +82,22 @@ public final class ProvisionRenderer {
    */
   static Deployment deployment(Cluster cluster, List<String> states, String checksum) {
     Container provision = container(cluster, MountPaths.CONFIG);
-    // Keep requests low: a pod reserves its init containers' requests for its whole lifetime.
-    provision.setResources(
-        Containers.resources(Map.of("cpu", "20m", "memory", "64Mi"), Map.of("memory", "256Mi")));
+    provision.setCommand(command(cluster, "--apply"));
+    provision.setResources(resources(cluster));
+    // Its only purpose is to keep patches valid that refer to it, by name or as the first
+    // container.
     Container idle = Containers.ofImage("idle", cluster);
     idle.setCommand(List.of("tail", "-f", "/dev/null"));
-    idle.setResources(
-        Containers.resources(Map.of("cpu", "1m", "memory", "16Mi"), Map.of("memory", "32Mi")));
+    idle.setResources(Containers.resources(
+        Map.of("cpu", "1m", "memory", "16Mi"), Containers.helperLimits(cluster, "100m", "32Mi")));
     PodSpec pod = pod(cluster, states, programName(cluster));
     pod.setInitContainers(List.of(provision));
-    pod.setContainers(List.of(idle));
+    pod.setContainers(List.of(idle, mover(cluster)));
+    // The bootstrap name has four dots. With the default of 5, musl tries the node's search domains
+    // first, and gives up if one of them answers without a record.
+    PodDNSConfig dns = new PodDNSConfig();
+    dns.setOptions(List.of(new PodDNSConfigOption("ndots", "2")));
+    pod.setDnsConfig(dns);
     pod.setTerminationGracePeriodSeconds(1L);
     // No surge, so the old state is never applied after the new state. Unlike Recreate, a pod on a
     // dead node does not block the rollout.
@@ -97,9 +111,41 @@ public final class ProvisionRenderer {
     spec.setStrategy(new DeploymentStrategy(update, "RollingUpdate"));
     spec.setRevisionHistoryLimit(1);
 
-    // Copying records can take hours and Secrets can arrive late. Neither should fail the rollout.
-    spec.setProgressDeadlineSeconds(MAX_COPY_SECONDS);
+    // Brokers and Secrets can arrive late. Neither should fail the rollout.
+    spec.setProgressDeadlineSeconds(MAX_WAIT_SECONDS);
     return deployment;
+  }
+
+  private static Container mover(Cluster cluster) {
+    Container mover = container(cluster, MountPaths.CONFIG);
+    mover.setName(MOVER);
+    List<String> command = new ArrayList<>(List.of("/bin/sh", "-c", RUN_THEN_IDLE, MOVER));
+    command.addAll(command(cluster, "--move"));
+    mover.setCommand(command);
+    // It does not manage users, so it gets no passwords.
+    mover.setArgs(List.of(MountPaths.CONFIG, MountPaths.config(ProvisionState.CLIENT_KEY)));
+    mover.getVolumeMounts().removeIf(mount -> mount.getMountPath().equals(MountPaths.PASSWORDS));
+    mover.setResources(resources(cluster));
+    return mover;
+  }
+
+  /** Requests are low because the pod reserves them for its whole lifetime, mostly idle. */
+  private static ResourceRequirements resources(Cluster cluster) {
+    return Containers.resources(
+        Map.of("cpu", "20m", "memory", "64Mi"), Containers.helperLimits(cluster, "500m", "256Mi"));
+  }
+
+  private static List<String> command(Cluster cluster, String... options) {
+    List<String> command = new ArrayList<>(List.of(
+        Containers.ENV,
+        "LOG_DIR=" + MountPaths.TMP,
+        "KAFKA_HEAP_OPTS=-Xmx64m",
+        "KAFKA_JVM_PERFORMANCE_OPTS=-XX:+UseSerialGC -XX:TieredStopAtLevel=1",
+        "CLASSPATH=" + MountPaths.PROGRAM + "/" + Program.PROVISION.fileName(),
+        cluster.image().kind().tool("kafka-run-class"),
+        MAIN_CLASS));
+    command.addAll(List.of(options));
+    return command;
   }
 
   /** Returns the provisioner's pod spec, without containers. */
@@ -118,14 +164,7 @@ public final class ProvisionRenderer {
   public static Container container(Cluster cluster, String state) {
     Container container = Containers.ofImage(CONTAINER, cluster);
     container.setTerminationMessagePolicy("FallbackToLogsOnError");
-    container.setCommand(List.of(
-        Containers.ENV,
-        "LOG_DIR=" + MountPaths.TMP,
-        "KAFKA_HEAP_OPTS=-Xmx64m",
-        "KAFKA_JVM_PERFORMANCE_OPTS=-XX:+UseSerialGC -XX:TieredStopAtLevel=1",
-        "CLASSPATH=" + MountPaths.PROGRAM + "/" + Program.PROVISION.fileName(),
-        cluster.image().kind().tool("kafka-run-class"),
-        MAIN_CLASS));
+    container.setCommand(command(cluster));
     List<String> arguments = new ArrayList<>();
     arguments.add(state);
     arguments.add(MountPaths.config(ProvisionState.CLIENT_KEY));

@@ -10,8 +10,10 @@ import io.github.kafkak3s.core.yaml.JsonWriter;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
 class ProvisionRendererTest {
@@ -50,6 +52,29 @@ class ProvisionRendererTest {
     Object forever = deployment("{orders: {config: {retention.ms: -1}}}");
     assertEquals(Trees.at(week, "metadata"), Trees.at(forever, "metadata"));
     assertNotEquals(Trees.at(week, "spec", "template"), Trees.at(forever, "spec", "template"));
+  }
+
+  /** A ResourceQuota on {@code limits.cpu} rejects a pod if any container has no CPU limit. */
+  @Test
+  void everyContainerHasACpuLimitIfKafkaHasOne() {
+    Cluster cluster = Clusters.smallest("""
+        spec:
+          nodePools: {kafka: {resources: {limits: {cpu: "1"}}}}
+          topics: {orders: {}}
+          metrics: {}
+        """);
+    List<Object> limited = new ArrayList<>();
+    for (RenderedObject object : Renderer.render(cluster, List.of(), new Findings())) {
+      if (object.fileName().matches(".*-(statefulset|deployment)\\.yaml")) {
+        Map<?, ?> pod = (Map<?, ?>) Trees.at(object.tree(), "spec", "template", "spec");
+        Stream.of("initContainers", "containers")
+            .filter(pod::containsKey)
+            .flatMap(kind -> Trees.listAt(pod, kind).stream())
+            .filter(container -> Trees.at(container, "resources", "limits", "cpu") != null)
+            .forEach(container -> limited.add(Trees.at(container, "name")));
+      }
+    }
+    assertEquals(List.of("format", "kafka", "exporter", "provision", "idle", "mover"), limited);
   }
 
   private static Object deployment(String topics) {
