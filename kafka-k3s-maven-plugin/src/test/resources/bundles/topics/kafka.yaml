@@ -7,6 +7,8 @@ spec:
   networkPolicy: {clients: [{namespace: shop}]}
   nodePools:
     kafka: {replicas: 3, storage: {size: 10Gi}}
+  drain: [kafka-2]
+  rebalance: {throttle: 20Mi}
   topics:
     orders.placed: {partitions: 12, config: {retention.ms: 604800000}}
     orders.customers:

@@ -37,10 +37,14 @@ final class CommittedQuorum {
   /**
    * Reads the quorum from the text of a cluster's ConfigMaps and StatefulSets.
    *
+   * @param allConfigMaps the ConfigMaps of the committed cluster, also those of dropped pools
    * @param isRenewed whether to adopt the current defaults that do not restart pods
    */
   static FormedQuorum read(
-      Collection<String> configMaps, Collection<String> statefulSets, boolean isRenewed) {
+      Collection<String> configMaps,
+      Collection<String> allConfigMaps,
+      Collection<String> statefulSets,
+      boolean isRenewed) {
     List<String> data = new ArrayList<>();
     for (String map : configMaps) {
       int end = map.indexOf("\nbinaryData:\n");
@@ -74,6 +78,13 @@ final class CommittedQuorum {
     boolean isGuardedByPolicy = !isRenewed
         && configMaps.stream().anyMatch(map -> map.contains(POLICY))
         && configMaps.stream().noneMatch(map -> map.contains(PROGRAM));
-    return new FormedQuorum(voters, isDynamic, images, replicas, isReplicated, isGuardedByPolicy);
+    return new FormedQuorum(
+        voters,
+        isDynamic,
+        images,
+        replicas,
+        isReplicated,
+        isGuardedByPolicy,
+        PlacementReader.read(allConfigMaps, replicas));
   }
 }

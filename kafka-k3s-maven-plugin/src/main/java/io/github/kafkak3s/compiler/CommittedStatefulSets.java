@@ -94,7 +94,9 @@ record CommittedStatefulSets(
       committed.file(directory, name).ifPresent(text -> texts.put(name, withoutHeader(text)));
       committed.file(directory, object + CONFIG_MAP).ifPresent(configMaps::add);
     }
-    FormedQuorum quorum = CommittedQuorum.read(configMaps, texts.values(), committed.isRenewed());
+    List<String> allConfigMaps = committed.filesEndingWith(directory, CONFIG_MAP);
+    FormedQuorum quorum =
+        CommittedQuorum.read(configMaps, allConfigMaps, texts.values(), committed.isRenewed());
     String namespace = file.metadata().effectiveNamespace();
     boolean isOther = quorum.isScaledUp()
         && texts.values().stream().noneMatch(text -> namespaceOf(text).equals(namespace));

@@ -147,6 +147,9 @@ public record SourceMap(KafkaFile file) {
    */
   private Place topicsOrUsersPlace(String line) {
     String[] words = line.split("[ =]", 3);
+    if (words[0].equals("drain") || words[0].equals("throttle")) {
+      return nearestWritten("spec", words[0].equals("drain") ? "drain" : "rebalance", "throttle");
+    }
     return words.length > 1 && words[0].matches("topic|user|allow|deny")
         ? nearestWritten("spec", words[0].equals("topic") ? "topics" : "users", words[1])
         : topicsOrUsersPlace();

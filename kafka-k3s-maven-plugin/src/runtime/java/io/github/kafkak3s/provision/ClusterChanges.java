@@ -92,7 +92,9 @@ final class ClusterChanges {
         DynamicConfigs.overrides(config, ConfigSource.DYNAMIC_DEFAULT_BROKER_CONFIG);
     Map<String, String> desired = state.options("default");
     actual.keySet().retainAll(desired.keySet());
-    if (!growing.isEmpty() && !state.of("replicate").isEmpty()) {
+    boolean allTopicsGrow =
+        state.of("replicate").stream().anyMatch(line -> line.name().equals("*"));
+    if (!growing.isEmpty() && allTopicsGrow) {
       desired.put(
           MIN_IN_SYNC_REPLICAS_CONFIG, actual.getOrDefault(MIN_IN_SYNC_REPLICAS_CONFIG, "1"));
     }

@@ -27,7 +27,8 @@ public final class Provisioner {
   private static final Pattern REPLICAS =
       Pattern.compile("(?<= )(replicas|min\\.insync\\.replicas)=([0-9]{1,4})(?=\\s)");
 
-  private static final Pattern CONTROLLER = Pattern.compile("(?m)^controller .*\n");
+  private static final Pattern NODE_CHANGE =
+      Pattern.compile("(?m)^(controller|added|drain|removed) .*\n");
 
   /**
    * Matches a declared user in the state file. The next pattern matches the authentication method.
@@ -84,11 +85,11 @@ public final class Provisioner {
 
   /**
    * Adapts the declared state for local use. Replication is capped at the number of brokers, and
-   * controller entries are removed because local controllers are voters from the start.
+   * changes of nodes are dropped because a local cluster starts with its final nodes.
    */
   static String forBrokers(String state, int brokers) {
     return REPLICAS
-        .matcher(CONTROLLER.matcher(state).replaceAll(""))
+        .matcher(NODE_CHANGE.matcher(state).replaceAll(""))
         .replaceAll(
             found -> found.group(1) + "=" + Math.min(brokers, Integer.parseInt(found.group(2))));
   }

@@ -119,13 +119,14 @@ public record Cluster(
   }
 
   /**
-   * Returns whether the cluster needs the provisioner, because it has topics or users or was scaled
-   * up.
+   * Returns whether the cluster needs the provisioner, because it has topics or users, or its nodes
+   * have changed.
    */
   public boolean needsProvisioner() {
     return !topics.isEmpty()
         || security.isPresent() && !security.get().users().isEmpty()
-        || isScaledUp();
+        || isScaledUp()
+        || ReplicaMoves.of(this).needProvisioner();
   }
 
   /** Returns whether the cluster uses a dynamic quorum, which controllers can join at runtime. */

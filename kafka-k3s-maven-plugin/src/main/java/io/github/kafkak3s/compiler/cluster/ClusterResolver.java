@@ -124,6 +124,7 @@ public final class ClusterResolver {
     Cluster cluster = new Cluster(
         file, defaults, release, image.get(), listeners, resolved, budgets, topics, security);
     checkPassThroughFields(cluster);
+    new DrainChecks(cluster, findings, notes).check();
     notes.addAll(budgetNotes);
     return Optional.of(cluster);
   }

@@ -13,6 +13,7 @@ import java.util.Set;
  * @param isReplicated whether the provisioner adds replicas to existing topics
  * @param isGuardedByPolicy whether only {@code bootstrap} and {@code reformat} control which
  *     controllers may format an empty disk
+ * @param placement the committed brokers and the replication factors of declared topics
  */
 public record FormedQuorum(
     Map<String, String> voters,
@@ -20,10 +21,11 @@ public record FormedQuorum(
     Set<String> images,
     int replicas,
     boolean isReplicated,
-    boolean isGuardedByPolicy) {
+    boolean isGuardedByPolicy,
+    CommittedPlacement placement) {
   /** The quorum of a cluster without a committed bundle. */
-  public static final FormedQuorum NONE =
-      new FormedQuorum(Map.of(), false, Set.of(), Integer.MAX_VALUE, false, false);
+  public static final FormedQuorum NONE = new FormedQuorum(
+      Map.of(), false, Set.of(), Integer.MAX_VALUE, false, false, CommittedPlacement.NONE);
 
   public FormedQuorum {
     voters = Map.copyOf(voters);

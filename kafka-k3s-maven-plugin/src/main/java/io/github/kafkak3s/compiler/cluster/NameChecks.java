@@ -90,7 +90,10 @@ record NameChecks(boolean isDynamic, Findings findings) {
 
   private void checkPool(KafkaFile file, String poolName, Located<PoolSpec> pool) {
     if (RESERVED_POOLS.contains(poolName)
-        || (isDynamic || isProvisioned(file.spec())) && collidesWithProvisioner(poolName)) {
+        || collidesWithProvisioner(poolName)
+            && (isDynamic
+                || isProvisioned(file.spec())
+                || !file.spec().value(KafkaSpec.DRAIN).isEmpty())) {
       findings.add(
           INVALID_NAME,
           pool.place(),

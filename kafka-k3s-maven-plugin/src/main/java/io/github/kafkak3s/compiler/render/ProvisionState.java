@@ -2,11 +2,14 @@ package io.github.kafkak3s.compiler.render;
 
 import io.github.kafkak3s.compiler.cluster.Cluster;
 import io.github.kafkak3s.compiler.cluster.Listener;
+import io.github.kafkak3s.compiler.cluster.ReplicaMoves;
 import io.github.kafkak3s.compiler.cluster.Security;
 import io.github.kafkak3s.compiler.cluster.SecurityOptions;
 import io.github.kafkak3s.compiler.cluster.Topic;
 import io.github.kafkak3s.compiler.cluster.User;
 import io.github.kafkak3s.compiler.spec.Authentication;
+import io.github.kafkak3s.compiler.spec.KafkaSpec;
+import io.github.kafkak3s.compiler.spec.RebalanceSpec;
 import io.github.kafkak3s.core.kafka.MetadataVersions;
 import io.github.kafkak3s.core.kafka.PropertiesText;
 import java.util.ArrayList;
@@ -62,6 +65,7 @@ public final class ProvisionState {
       text.append("backup enabled\n");
       backup.restoreId().ifPresent(id -> text.append("restore ").append(id).append('\n'));
     });
+    addMoves(cluster, text);
     for (Topic topic : cluster.topics()) {
       text.append("topic ").append(topic.name()).append(topic.isAbsent() ? " absent" : "");
       topic.partitions().ifPresent(count -> text.append(" partitions=").append(count));
@@ -73,6 +77,24 @@ public final class ProvisionState {
       security.users().forEach(user -> add(user, text));
     });
     return text.toString();
+  }
+
+  private static void addMoves(Cluster cluster, StringBuilder text) {
+    ReplicaMoves moves = ReplicaMoves.of(cluster);
+    if (moves.raisesInternalTopics() && !cluster.isScaledUp()) {
+      ScaleUpState.addInternalTopics(cluster, text);
+    }
+    moves.added().forEach(id -> text.append("added " + id + "\n"));
+    moves.draining().forEach(id -> text.append("drain " + id + "\n"));
+    moves.removed().forEach(id -> text.append("removed " + id + "\n"));
+    moves
+        .shrinking()
+        .forEach((topic, former) -> text.append("shrink " + topic + " from=" + former + "\n"));
+    cluster
+        .spec()
+        .given(KafkaSpec.REBALANCE)
+        .flatMap(rebalance -> rebalance.given(RebalanceSpec.THROTTLE))
+        .ifPresent(rate -> text.append("throttle " + rate.amount().longValue() + "\n"));
   }
 
   /** Returns the users' authentication method: {@code mutual-tls} or a SASL mechanism name. */

@@ -31,6 +31,12 @@ final class ScaleUpState {
     }
     Map<String, String> options = cluster.brokers().get(0).options();
     replicate(text, "*", options.get("default.replication.factor"), null);
+    addInternalTopics(cluster, text);
+  }
+
+  /** Appends the replication factors of Kafka's internal topics. */
+  static void addInternalTopics(Cluster cluster, StringBuilder text) {
+    Map<String, String> options = cluster.brokers().get(0).options();
     replicate(text, "__consumer_offsets", options.get("offsets.topic.replication.factor"), null);
     replicate(
         text,

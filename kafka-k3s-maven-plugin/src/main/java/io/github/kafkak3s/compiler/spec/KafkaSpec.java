@@ -82,6 +82,19 @@ public final class KafkaSpec extends Fields<KafkaSpec> {
       Types.mapOf(FieldTypes.DNS_LABEL, PoolSpec.SHAPE),
       "Groups of brokers and controllers, by name. Each pool becomes a StatefulSet named"
           + " `<cluster>-<pool>`, or `<cluster>` if the pool has the cluster's name.");
+  public static final Field<KafkaSpec, List<Located<String>>> DRAIN = SHAPE.optional(
+      "drain",
+      Types.listOf(FieldTypes.DNS_LABEL),
+      List.of(),
+      "none",
+      "The broker pods whose replicas are moved to the other brokers. Drain a broker before you"
+          + " remove it or give up its disk. See [scaling.md](scaling.md).");
+  public static final Field<KafkaSpec, RebalanceSpec> REBALANCE = SHAPE.optional(
+      "rebalance",
+      Types.lazy(() -> RebalanceSpec.SHAPE),
+      "`{throttle: 50Mi}`",
+      "Limits the traffic of moving replicas when brokers are added or drained, or a replication"
+          + " factor is raised.");
   public static final Field<KafkaSpec, Map<String, Located<ListenerSpec>>> LISTENERS =
       SHAPE.optional(
           "listeners",

@@ -26,8 +26,7 @@ public final class TopicSpec extends Fields<TopicSpec> {
       "replicationFactor",
       Types.integer(1, 1000),
       "`default.replication.factor` when the topic is created",
-      "The replication factor. Increasing it adds replicas to an existing topic. To"
-          + " decrease it, remove the replicas with kafka-reassign-partitions.");
+      "The replication factor. Changing it adds or removes replicas of an existing topic.");
   public static final Field<TopicSpec, Map<String, Option>> CONFIG = SHAPE.optional(
       "config",
       FieldTypes.OPTIONS,

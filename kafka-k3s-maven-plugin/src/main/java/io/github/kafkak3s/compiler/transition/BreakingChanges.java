@@ -49,6 +49,13 @@ final class BreakingChanges {
     return newlyAccepted;
   }
 
+  /** Records a safe change in the manifests, because the admission policy rejects it otherwise. */
+  void acceptForAdmissionPolicy(Rule rule) {
+    if (!inManifests.contains(rule.id())) {
+      newlyAccepted.add(rule.id());
+    }
+  }
+
   /** Reports a change at the committed manifest, and returns whether the change is rejected. */
   boolean add(Rule rule, Place place, String message, String help) {
     return add(rule, place, message, help, "to continue anyway");

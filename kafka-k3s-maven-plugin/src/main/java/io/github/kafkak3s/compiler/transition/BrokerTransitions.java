@@ -1,6 +1,5 @@
 package io.github.kafkak3s.compiler.transition;
 
-import static io.github.kafkak3s.core.diagnostics.TransitionRules.BROKER_REMOVED;
 import static io.github.kafkak3s.core.diagnostics.TransitionRules.DIGEST_KEPT;
 import static io.github.kafkak3s.core.diagnostics.TransitionRules.DOWNGRADE;
 import static io.github.kafkak3s.core.diagnostics.TransitionRules.OLD_CLIENTS;
@@ -10,7 +9,6 @@ import static io.github.kafkak3s.core.diagnostics.TransitionRules.SIMULTANEOUS_R
 import io.github.kafkak3s.core.kafka.KafkaReleases.Threshold;
 import io.github.kafkak3s.core.kafka.Role;
 import io.github.kafkak3s.manifests.PodPlacement;
-import io.github.kafkak3s.manifests.ToolCommands;
 import io.github.kafkak3s.manifests.nodes.KafkaNode;
 import io.github.kafkak3s.manifests.objects.Container;
 import io.github.kafkak3s.manifests.objects.ImageRef;
@@ -27,64 +25,10 @@ record BrokerTransitions(ClusterFacts before, ClusterFacts after, BreakingChange
   private static final int MAX_NAMED = 4;
 
   void compare() {
-    compareBrokers();
     compareDigests();
     compareKubernetesNodes();
     compareReleases();
     compareRoll();
-  }
-
-  /**
-   * Reports removed brokers. Pods are matched by name, because a renamed pod gets a new disk
-   * regardless of its node id.
-   */
-  private void compareBrokers() {
-    Map<String, KafkaNode> brokers = before.nodes(Role.BROKER);
-    List<String> gone = removedBrokers();
-    if (gone.isEmpty()) {
-      return;
-    }
-    boolean areAll = gone.size() == brokers.size();
-    breaking.add(
-        BROKER_REMOVED,
-        ClusterFacts.place(brokers.get(gone.get(0))),
-        areAll
-            ? ("every broker is removed (%s), and with them every record: the new ones "
-                    + "start with empty disks")
-                .formatted(names(gone))
-            : ("%s of %s brokers %s (%s) with the replicas on %s: partitions stay "
-                    + "under-replicated, and those without another replica lose their records")
-                .formatted(
-                    gone.size(),
-                    brokers.size(),
-                    gone.size() == 1 ? "leaves" : "leave",
-                    names(gone),
-                    gone.size() == 1 ? "its disk" : "their disks"),
-        areAll
-            ? "keep the pool's name; or add the new pool next to it, move the "
-                + "partitions, then remove the old one"
-            : "first move their partitions to the brokers that stay, with"
-                + " kafka-reassign-partitions;"
-                + " unregister them once their pods are gone: " + unregister(gone));
-  }
-
-  /** Returns the pods of removed brokers; empty if the new bundle has no brokers at all. */
-  private List<String> removedBrokers() {
-    Set<String> left = after.nodes(Role.BROKER).keySet();
-    return before.nodes(Role.BROKER).keySet().stream()
-        .filter(pod -> !left.isEmpty() && !left.contains(pod))
-        .toList();
-  }
-
-  /** Adds the final step of unregistering removed brokers. */
-  void addLastStep() {
-    if (!removedBrokers().isEmpty()) {
-      breaking.addStep(
-          BROKER_REMOVED,
-          "once the pods are gone, unregister their brokers, which otherwise block the next"
-              + " upgrade of the metadata version",
-          unregister(removedBrokers()));
-    }
   }
 
   /**
@@ -113,19 +57,6 @@ record BrokerTransitions(ClusterFacts before, ClusterFacts after, BreakingChange
             .count())
         .max()
         .orElse(0);
-  }
-
-  private String unregister(List<String> pods) {
-    List<String> ids = pods.stream()
-        .flatMap(pod -> before.nodes().get(pod).nodeId().stream())
-        .map(String::valueOf)
-        .toList();
-    ToolCommands commands = ClusterFacts.tools(before, after);
-    return ids.size() == 1
-        ? commands.run("kafka-cluster", "unregister", "--id " + ids.get(0))
-        : "for id in %s; do %s; done"
-            .formatted(
-                String.join(" ", ids), commands.run("kafka-cluster", "unregister", "--id $id"));
   }
 
   /** Returns whether this is an upgrade to Kafka 4, which drops support for old clients. */

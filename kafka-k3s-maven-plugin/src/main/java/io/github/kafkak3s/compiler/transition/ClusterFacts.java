@@ -124,6 +124,10 @@ final class ClusterFacts {
     return objects;
   }
 
+  boolean hasAdmissionPolicy() {
+    return !model.set().ofKind("ValidatingAdmissionPolicy").isEmpty();
+  }
+
   /** Returns the StatefulSets by name. */
   Map<String, K8sObject> statefulSets() {
     return statefulSets;

@@ -160,6 +160,13 @@ public final class CommittedBundles {
     return cached(directory + "/" + file).text();
   }
 
+  /** Returns the texts of the generated files in a directory whose names have a suffix. */
+  public List<String> filesEndingWith(String directory, String suffix) {
+    return names(directory, file -> file.endsWith(suffix)).stream()
+        .flatMap(file -> file(directory, file).stream())
+        .toList();
+  }
+
   /** Returns the text of a generated file, given its display name. */
   public Optional<String> source(String shown) {
     return shown.startsWith(name + "/")

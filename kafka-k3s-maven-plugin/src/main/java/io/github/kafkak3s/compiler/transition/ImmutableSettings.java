@@ -9,7 +9,6 @@ import io.github.kafkak3s.core.diagnostics.Digits;
 import io.github.kafkak3s.core.kafka.KafkaRelease;
 import io.github.kafkak3s.core.kafka.KafkaReleases.Threshold;
 import io.github.kafkak3s.core.kafka.MetadataVersions;
-import io.github.kafkak3s.core.kafka.Role;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -166,10 +165,7 @@ record ImmutableSettings(ClusterFacts before, ClusterFacts after, BreakingChange
     return facts.setting(option, hasDefault ? facts.defaultOf(option) : "");
   }
 
-  /**
-   * Adds reassignment steps, because Kafka applies new replication factors and new brokers only to
-   * new topics.
-   */
+  /** Adds a step because Kafka applies a new default replication factor only to new topics. */
   private void compareFactors() {
     if (isProvisioned("*", "replicas") && isChanged(FACTOR)) {
       return;
@@ -179,26 +175,18 @@ record ImmutableSettings(ClusterFacts before, ClusterFacts after, BreakingChange
     INTERNAL.forEach((prefix, topic) -> factors.put(prefix + "replication.factor", topic));
     factors.put(FACTOR, "topics created with defaults");
     factors.forEach((option, topics) -> {
-      if (isChanged(option)) {
+      boolean isRaised = isProvisioned(topics, "replicas")
+          && Digits.number(value(after, option), 4) > Digits.number(value(before, option), 4);
+      if (isChanged(option) && !isRaised) {
         kept.add("%s (%s, new topics get %s)"
             .formatted(topics, value(before, option), value(after, option)));
       }
     });
-    List<String> added = new ArrayList<>(after.nodes(Role.BROKER).keySet());
-    added.removeAll(before.nodes(Role.BROKER).keySet());
     if (!kept.isEmpty()) {
       breaking.addStep(
           REPLICATION_CHANGED,
-          "reassign existing topics, which keep their replication factor: "
+          "existing topics keep their replication factor, unless they declare replicationFactor: "
               + String.join(", ", kept));
-    } else if (!added.isEmpty() && added.size() < after.nodes(Role.BROKER).size()) {
-      breaking.addStep(
-          NOT_RETROACTIVE,
-          "move partitions of existing topics to the new %s, which %s none by default: %s"
-              .formatted(
-                  added.size() == 1 ? "broker" : "brokers",
-                  added.size() == 1 ? "gets" : "get",
-                  BrokerTransitions.names(added)));
     }
   }
 

@@ -73,7 +73,7 @@ record QuorumTransitions(ClusterFacts before, ClusterFacts after, BreakingChange
                 + "can erase the cluster")
             .formatted(changes(added, gone)),
         gone.isEmpty()
-            ? nextStep(now.size())
+            ? nextStep(now.size(), added.size())
             : "keep the controllers as they are; add brokers in a separate pool");
     return isRejected && gone.isEmpty();
   }
@@ -81,7 +81,11 @@ record QuorumTransitions(ClusterFacts before, ClusterFacts after, BreakingChange
   /**
    * Returns the step that must come first before controllers can be added to the running cluster.
    */
-  private String nextStep(int controllers) {
+  private String nextStep(int controllers, int added) {
+    if (controllers % 2 == 0) {
+      return "for more brokers, restore replicas%s and add the pool %s; for more controllers, run %s"
+          .formatted(firstNodeId(), brokerPool(added), controllers + 1);
+    }
     if (after.isBefore(Threshold.QUORUM_UPGRADE)) {
       return "upgrade to Kafka 4.1 or later first: from then on, controllers can join a running"
           + " cluster";
@@ -89,13 +93,39 @@ record QuorumTransitions(ClusterFacts before, ClusterFacts after, BreakingChange
     if (!before.release().equals(after.release())) {
       return "change the version in a separate commit: then controllers can join the running cluster";
     }
-    if (controllers % 2 == 0) {
-      return "run %s controllers, or keep the present ones".formatted(controllers + 1);
-    }
     return after.nodes().values().stream()
             .anyMatch(node -> node.format().guard() == Guard.OPEN_POLICY)
         ? "set bootstrap: false, since the cluster has formed: then the new controllers join it"
         : "change the image and the listeners of nodes in a separate commit: then controllers can join the running cluster";
+  }
+
+  /** A single pool may omit its first node id, but several pools may not. */
+  private String firstNodeId() {
+    return after.statefulSets().size() > 1
+        ? ""
+        : ", set firstNodeId: %s,"
+            .formatted(after.nodes().values().stream()
+                .flatMap(node -> node.nodeId().stream())
+                .reduce(Math::min)
+                .orElse(0));
+  }
+
+  /** Returns a pool of brokers for kafka.yaml, with unused node ids and the present disk size. */
+  private String brokerPool(int replicas) {
+    int highestId = after.nodes().values().stream()
+        .flatMap(node -> node.nodeId().stream())
+        .reduce(0, Math::max);
+    String size = after.nodes(Role.BROKER).values().stream()
+        .flatMap(node -> ClusterFacts.claims(node.workload().object()).values().stream())
+        .map(claim -> claim.textAt("spec", "resources", "requests", "storage"))
+        .findFirst()
+        .orElse("10Gi");
+    int firstId = (highestId / 100 + 1) * 100;
+    String name = after.statefulSets().keySet().stream().anyMatch(set -> set.endsWith("brokers"))
+        ? "brokers-" + firstId
+        : "brokers";
+    return "%s: {roles: [broker], replicas: %s, firstNodeId: %s, storage: {size: %s}}"
+        .formatted(name, replicas, firstId, size);
   }
 
   /**

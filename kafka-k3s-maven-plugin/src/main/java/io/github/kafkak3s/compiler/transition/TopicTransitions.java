@@ -85,16 +85,22 @@ record TopicTransitions(ClusterFacts before, ClusterFacts after, BreakingChanges
     if (fewer.orElse(0) > present) {
       compareMore(name, present, fewer.getAsInt(), was, now).ifPresent(reordered::add);
     }
-    OptionalInt replicas = number(was, "replicas");
-    OptionalInt others = number(now, "replicas");
-    if (replicas.isPresent() && others.isPresent() && others.getAsInt() < replicas.getAsInt()) {
+    int replicas = number(was, "replicas")
+        .orElse(Digits.number(before.setting("default.replication.factor", ""), 4));
+    int lower = number(now, "replicas").orElse(replicas);
+    if (lower < replicas) {
       breaking.add(
           REPLICATION_CHANGED,
           was.place(),
-          "replication factor of %s decreases from %s to %s, but replicas are only added: the provisioning pod makes all other changes, and fails until the extra replicas are removed"
-              .formatted(name, replicas.getAsInt(), others.getAsInt()),
-          "remove them with kafka-reassign-partitions, or restore replicationFactor: "
-              + replicas.getAsInt());
+          "replication factor of %s decreases from %s to %s: the provisioner deletes the other replicas, and %s"
+              .formatted(
+                  name,
+                  replicas,
+                  lower,
+                  lower == 1
+                      ? "one lost disk then loses records"
+                      : "the topic survives fewer failures"),
+          "restore replicationFactor: %s unless you intend this".formatted(replicas));
     }
   }
 

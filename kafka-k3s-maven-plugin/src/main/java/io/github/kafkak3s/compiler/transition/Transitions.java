@@ -241,8 +241,9 @@ public final class Transitions {
     boolean cannotGrow = new QuorumTransitions(before, after, breaking).compare();
     compareReformats(before, after);
     new StatefulSetTransitions(before, after, breaking).compare();
-    BrokerTransitions brokers = new BrokerTransitions(before, after, breaking);
-    brokers.compare();
+    ScalingTransitions scaling = new ScalingTransitions(before, after, breaking);
+    scaling.checkRemovedBrokers();
+    new BrokerTransitions(before, after, breaking).compare();
     ImmutableSettings kept = new ImmutableSettings(before, after, breaking);
     if (!cannotGrow) {
       kept.compare();
@@ -255,9 +256,10 @@ public final class Transitions {
     new TopicTransitions(before, after, breaking).compare();
     addSecrets("before the push, ", before.secrets(), after);
     removed.compare(before, after, breaking);
-    compareScaleUp(before, after);
+    if (!cannotGrow) {
+      scaling.announceMoves();
+    }
     compareJobs(before, after);
-    brokers.addLastStep();
     return true;
   }
 
@@ -286,20 +288,6 @@ public final class Transitions {
     Map<String, String> texts = new TreeMap<>();
     facts.forEach((key, fact) -> texts.put(key, fact.text()));
     return texts;
-  }
-
-  /**
-   * Adds a step to wait for a scale-up, because new pods are ready long before replicas are copied
-   * to them.
-   */
-  private void compareScaleUp(ClusterFacts before, ClusterFacts after) {
-    if (after.provisioned().containsKey("replicate *")
-        && !before.nodes().keySet().containsAll(after.nodes().keySet())) {
-      breaking.addStep(
-          ROLL,
-          "the running cluster grows: first the new pods join it, then topics get the replicas that they lack, and the old pods restart. This waits until all is done: mvn kafka-k3s:status -Dkafka-k3s.wait=600"
-              + breaking.environmentOption());
-    }
   }
 
   private void compareClusterId(ClusterFacts before, ClusterFacts after) {

@@ -221,30 +221,21 @@ public class RunbookConsequences {
   }
 
   @Reproduces({"KK9505", "KK9508"})
-  void documentedCommandsReassignReplicasAndUnregisterBroker(String release) throws Exception {
-    LabKubectl.assumeTools(release);
+  void oldTopicKeepsItsOnlyReplicaAndGoesOfflineWithItsBroker(String release) throws Exception {
     try (BareNodes nodes = BareNodes.of(release)) {
       nodes.node(0, nodes.combined(0, 0)).format().startAndAwaitClientPort();
+      BareNode second = nodes.node(1, nodes.broker(1, 0)).format().startAndAwaitClientPort();
       LabClient client = nodes.client(0);
+      client.awaitQuorum(1, 2);
       client.createTopic("orders", 2, 1);
       assertEquals(100, client.produce("orders", 100));
-      BareNode second = nodes.node(1, nodes.broker(1, 0)).format().startAndAwaitClientPort();
-      nodes.node(2, nodes.broker(2, 0)).format().startAndAwaitClientPort();
-      client.awaitQuorum(1, 3);
-      assertEquals(Set.of(0), client.partitions("orders").get(0).replicas());
-
-      LabKubectl kubectl = new LabKubectl(nodes.machine());
-      kubectl.run(Runbook.of("docs/rules/KK9508-replication-changed.md")
-          .block("reassignment.json", "100 101 102", "0 1 2"));
-      awaitFullIsr(kubectl);
-      for (LabClient.Partition partition : client.partitions("orders")) {
-        assertEquals(Set.of(0, 1, 2), partition.replicas());
-      }
-
       second.stop();
-      String forgotten = kubectl.run(Runbook.of("docs/rules/KK9505-broker-removed.md")
-          .block("unregister", "--id 104", "--id 1"));
-      assertTrue(forgotten.contains("no longer registered"), forgotten);
+      // Kafka neither adds replicas nor moves the partition of the broker that has left.
+      List<LabClient.Partition> onSecond = client.partitions("orders").stream()
+          .filter(partition -> partition.replicas().equals(Set.of(1)))
+          .toList();
+      assertEquals(1, onSecond.size());
+      assertEquals(-1, onSecond.get(0).leader());
     }
   }
 }

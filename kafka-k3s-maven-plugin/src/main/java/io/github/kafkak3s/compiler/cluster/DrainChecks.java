@@ -1,0 +1,84 @@
+package io.github.kafkak3s.compiler.cluster;
+
+import static io.github.kafkak3s.core.diagnostics.InputRules.WRONG_TYPE;
+
+import io.github.kafkak3s.compiler.spec.KafkaSpec;
+import io.github.kafkak3s.compiler.spec.Located;
+import io.github.kafkak3s.compiler.spec.RebalanceSpec;
+import io.github.kafkak3s.core.diagnostics.Findings;
+import io.github.kafkak3s.core.diagnostics.NearestName;
+import io.github.kafkak3s.core.kubernetes.Quantity;
+import java.util.ArrayList;
+import java.util.List;
+
+/** Validates {@code drain} and {@code rebalance}. */
+record DrainChecks(Cluster cluster, Findings findings, List<String> notes) {
+  private static final Quantity MIN_THROTTLE = Quantity.of("1Ki");
+  private static final Quantity MAX_THROTTLE = Quantity.of("1Ti");
+
+  void check() {
+    cluster
+        .spec()
+        .given(KafkaSpec.REBALANCE)
+        .flatMap(rebalance -> rebalance.find(RebalanceSpec.THROTTLE))
+        .ifPresent(this::checkThrottle);
+    List<Located<String>> drain = cluster.spec().value(KafkaSpec.DRAIN);
+    if (drain.isEmpty()) {
+      return;
+    }
+    List<String> brokers = cluster.brokers().stream().map(ClusterNode::podName).toList();
+    drain.stream()
+        .filter(pod -> !brokers.contains(pod.value()))
+        .forEach(pod -> rejectPod(pod, brokers));
+    List<String> staying = new ArrayList<>(brokers);
+    staying.removeAll(Located.values(drain));
+    if (staying.isEmpty()) {
+      findings.add(
+          WRONG_TYPE,
+          cluster.spec().get(KafkaSpec.DRAIN).place(),
+          "drain contains every broker, so the replicas have nowhere to go",
+          "add a pool of brokers for them, or remove a pod from drain");
+    } else if (staying.size() < highestFactor()) {
+      notes.add(
+          ("drain leaves %s of %s brokers, but topics have up to %s replicas: only topics with"
+                  + " fewer replicas move, and the drained brokers cannot be removed")
+              .formatted(staying.size(), brokers.size(), highestFactor()));
+    }
+  }
+
+  private void checkThrottle(Located<Quantity> throttle) {
+    if (throttle.value().compareTo(MIN_THROTTLE) < 0
+        || throttle.value().compareTo(MAX_THROTTLE) > 0) {
+      findings.add(
+          WRONG_TYPE,
+          throttle.place(),
+          "throttle is %s bytes per second, but must be between 1Ki and 1Ti"
+              .formatted(throttle.value().canonical()),
+          "write a size with its unit, such as 20Mi");
+    }
+  }
+
+  private void rejectPod(Located<String> pod, List<String> brokers) {
+    boolean isController =
+        cluster.controllers().stream().anyMatch(node -> node.podName().equals(pod.value()));
+    boolean wasBroker = cluster.defaults().quorum().placement().brokers().containsKey(pod.value());
+    String help = wasBroker
+        ? "drain and remove a broker in separate commits: keep it in nodePools until it is empty,"
+            + " then remove it from both nodePools and drain"
+        : NearestName.hint(pod.value(), brokers);
+    findings.add(
+        WRONG_TYPE,
+        pod.place(),
+        "drain contains \"%s\", which is not a %s of this cluster"
+            .formatted(pod.value(), isController ? "broker" : "pod"),
+        isController ? "remove it from drain: a controller has no replicas to move" : help);
+  }
+
+  private int highestFactor() {
+    int byDefault = Integer.parseInt(
+        cluster.brokers().get(0).options().get(Replication.DEFAULT_FACTOR).strip());
+    return cluster.topics().stream()
+        .flatMap(topic -> topic.replicationFactor().stream())
+        .reduce(byDefault, Math::max);
+  }
+}

@@ -1,0 +1,70 @@
+package io.github.kafkak3s.compiler.cluster;
+
+import io.github.kafkak3s.compiler.spec.KafkaSpec;
+import io.github.kafkak3s.compiler.spec.Located;
+import io.github.kafkak3s.core.diagnostics.Digits;
+import java.util.List;
+import java.util.Map;
+import java.util.SortedMap;
+import java.util.SortedSet;
+import java.util.TreeMap;
+import java.util.TreeSet;
+
+/**
+ * The changes of brokers and replication factors for which the provisioner moves replicas. A move
+ * may outlast any number of commits, so each change is carried over until another reverses it.
+ *
+ * @param added the node ids of brokers that joined the running cluster or are no longer drained
+ * @param draining the node ids of the pods in {@code drain}
+ * @param removed the node ids of brokers that have left
+ * @param shrinking the topics whose replication factor was lowered, each with its former factor
+ * @param raisesInternalTopics whether the replication factor of an internal topic was raised
+ */
+public record ReplicaMoves(
+    SortedSet<Integer> added,
+    SortedSet<Integer> draining,
+    SortedSet<Integer> removed,
+    SortedMap<String, Integer> shrinking,
+    boolean raisesInternalTopics) {
+  /** Compares a cluster with its committed bundle. */
+  public static ReplicaMoves of(Cluster cluster) {
+    // A pool with the provisioner's name leaves no room for a provisioner.
+    CommittedPlacement committed =
+        cluster.pools().stream().anyMatch(pool -> NameChecks.collidesWithProvisioner(pool.name()))
+            ? CommittedPlacement.NONE
+            : cluster.defaults().quorum().placement();
+    List<String> drain = Located.values(cluster.spec().value(KafkaSpec.DRAIN));
+    SortedSet<Integer> added = new TreeSet<>();
+    SortedSet<Integer> draining = new TreeSet<>();
+    SortedSet<Integer> removed = new TreeSet<>(committed.removed());
+    removed.addAll(committed.brokers().values());
+    for (ClusterNode broker : cluster.brokers()) {
+      boolean isNew =
+          !committed.brokers().isEmpty() && !committed.brokers().containsKey(broker.podName());
+      if (drain.contains(broker.podName())) {
+        draining.add(broker.id());
+      } else if (isNew || committed.addedOrDraining().contains(broker.id())) {
+        added.add(broker.id());
+      }
+      removed.remove(broker.id());
+    }
+    SortedMap<String, Integer> shrinking = new TreeMap<>();
+    for (Topic topic : cluster.topics()) {
+      int former = committed.factors().getOrDefault(topic.name(), 0);
+      if (topic.replicationFactor().orElse(former) < former) {
+        shrinking.put(topic.name(), former);
+      }
+    }
+    Map<String, String> options = cluster.brokers().get(0).options();
+    boolean raisesInternalTopics = committed.raisesInternalTopics()
+        || committed.internalFactors().entrySet().stream()
+            .anyMatch(was ->
+                Digits.number(options.getOrDefault(was.getKey(), "").strip(), 9) > was.getValue());
+    return new ReplicaMoves(added, draining, removed, shrinking, raisesInternalTopics);
+  }
+
+  /** Returns whether there are moves that even a cluster without declared topics needs. */
+  boolean needProvisioner() {
+    return !added.isEmpty() || !draining.isEmpty() || !removed.isEmpty() || raisesInternalTopics;
+  }
+}

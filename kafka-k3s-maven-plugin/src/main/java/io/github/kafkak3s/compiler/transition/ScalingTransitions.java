@@ -1,0 +1,109 @@
+package io.github.kafkak3s.compiler.transition;
+
+import static io.github.kafkak3s.core.diagnostics.TransitionRules.BROKER_REMOVED;
+import static io.github.kafkak3s.core.diagnostics.TransitionRules.ROLL;
+
+import io.github.kafkak3s.core.diagnostics.Digits;
+import io.github.kafkak3s.core.diagnostics.Place;
+import io.github.kafkak3s.core.kafka.Role;
+import io.github.kafkak3s.manifests.nodes.KafkaNode;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+
+/** Checks that brokers are drained before they are removed, and announces moves of replicas. */
+record ScalingTransitions(ClusterFacts before, ClusterFacts after, BreakingChanges breaking) {
+  private static final String WAIT = "mvn kafka-k3s:status -Dkafka-k3s.wait=600";
+
+  /** Pods are matched by name, because a renamed pod gets a new disk regardless of its node id. */
+  void checkRemovedBrokers() {
+    Map<String, KafkaNode> brokers = before.nodes(Role.BROKER);
+    Set<String> left = after.nodes(Role.BROKER).keySet();
+    List<String> gone =
+        brokers.keySet().stream().filter(pod -> !left.contains(pod)).toList();
+    if (gone.isEmpty() || left.isEmpty()) {
+      return;
+    }
+    Place place = ClusterFacts.place(brokers.get(gone.get(0)));
+    List<String> undrained =
+        gone.stream().filter(pod -> !hasLine(before, "drain", pod)).toList();
+    int factor = Digits.number(before.setting("offsets.topic.replication.factor", ""), 4);
+    if (gone.size() == brokers.size()) {
+      breaking.add(
+          BROKER_REMOVED,
+          place,
+          "every broker is removed (%s), and with them every record: the new ones start with empty disks"
+              .formatted(BrokerTransitions.names(gone)),
+          "keep the pool's name; or add the new pool next to it, drain the old brokers, and remove"
+              + " them in a later commit (docs/scaling.md)");
+    } else if (left.size() < factor) {
+      breaking.add(
+          BROKER_REMOVED,
+          place,
+          "%s, but existing topics such as __consumer_offsets have %s replicas: they stay under-replicated, and partitions without another replica lose their records"
+              .formatted(leave(gone, brokers.size()), factor),
+          "keep at least %s brokers".formatted(factor));
+    } else if (!undrained.isEmpty()) {
+      breaking.add(
+          BROKER_REMOVED,
+          place,
+          "%s without being drained: partitions without another replica lose their records"
+              .formatted(leave(undrained, brokers.size())),
+          "use two commits: first keep nodePools as it was and add drain: [%s] to spec; once status shows \"empty, safe to remove\", remove the pods from nodePools and drain"
+              .formatted(String.join(", ", undrained)));
+    } else {
+      if (after.hasAdmissionPolicy()) {
+        breaking.acceptForAdmissionPolicy(BROKER_REMOVED);
+      }
+      breaking.addStep(
+          BROKER_REMOVED,
+          "push this only if status has shown %s as \"empty, safe to remove\""
+              .formatted(BrokerTransitions.names(gone)));
+    }
+  }
+
+  private static String leave(List<String> pods, int brokers) {
+    return "%s of %s brokers %s (%s)"
+        .formatted(
+            pods.size(),
+            brokers,
+            pods.size() == 1 ? "leaves" : "leave",
+            BrokerTransitions.names(pods));
+  }
+
+  /** Names the command to wait with, because pods are ready long before their replicas are. */
+  void announceMoves() {
+    List<String> added = podsWithNewLine("added");
+    List<String> drained = podsWithNewLine("drain");
+    if (after.provisioned().containsKey("replicate *")
+        && !before.nodes().keySet().containsAll(after.nodes().keySet())) {
+      announce("the running cluster grows: first the new pods join it, then they get their share of"
+          + " the replicas, and the old pods restart if their config changes");
+    } else if (!added.isEmpty()) {
+      announce("the provisioner moves a share of the existing replicas and leaders to "
+          + BrokerTransitions.names(added));
+    }
+    if (!drained.isEmpty()) {
+      announce("the provisioner moves the replicas of %s to the other brokers"
+          .formatted(BrokerTransitions.names(drained)));
+    }
+  }
+
+  private void announce(String move) {
+    breaking.addStep(
+        ROLL, move + ". This waits until all is done: " + WAIT + breaking.environmentOption());
+  }
+
+  private List<String> podsWithNewLine(String kind) {
+    return after.nodes(Role.BROKER).keySet().stream()
+        .filter(pod -> hasLine(after, kind, pod) && !hasLine(before, kind, pod))
+        .toList();
+  }
+
+  /** Returns whether the desired state has a line such as {@code drain 3} for a pod. */
+  private static boolean hasLine(ClusterFacts facts, String kind, String pod) {
+    KafkaNode node = facts.nodes().get(pod);
+    return node != null
+        && node.nodeId().stream().anyMatch(id -> facts.provisioned().containsKey(kind + " " + id));
+  }
+}
