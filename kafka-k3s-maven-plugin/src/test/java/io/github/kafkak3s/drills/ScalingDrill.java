@@ -149,9 +149,10 @@ class ScalingDrill {
     drill.writeKafkaYaml("""
         version: %1$s
         validatingAdmissionPolicy: true
+        podDisruptionBudget: 1
         nodePools:
-          kafka: {replicas: 1, firstNodeId: 0, spread: none, %2$s}
-          brokers: {roles: [broker], %3$s firstNodeId: 100, spread: none, %2$s}
+          kafka: {replicas: 1, firstNodeId: 0, spread: preferred, %2$s}
+          brokers: {roles: [broker], %3$s firstNodeId: 100, spread: preferred, %2$s}
         config: {offsets.topic.num.partitions: 3, log.segment.delete.delay.ms: 3600000}
         tls: {secret: kafka-tls}
         authentication: scram-sha-512
