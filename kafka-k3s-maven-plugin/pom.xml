@@ -44,6 +44,8 @@
     <maven.version>3.9.16</maven.version>
     <fabric8.version>8.0.0</fabric8.version>
     <skipTests>false</skipTests>
+    <!-- Set by the coverage profile. -->
+    <coverage.agent/>
     <!-- -DskipTests also skips the integration tests. -->
     <invoker.skip>${skipTests}</invoker.skip>
     <!-- Tagged tests run in the profile of the same name. "slow" also runs the builds in src/it that start brokers. -->
@@ -370,7 +372,7 @@
         <artifactId>maven-surefire-plugin</artifactId>
         <configuration>
           <!-- An unusual locale exposes code that depends on the default locale. -->
-          <argLine>-XX:+UseSerialGC -Duser.language=tr -Duser.country=TR -Duser.extensions=u-nu-arab</argLine>
+          <argLine>@{coverage.agent} -XX:+UseSerialGC -Duser.language=tr -Duser.country=TR -Duser.extensions=u-nu-arab</argLine>
           <!-- Tests with brokers mostly wait. Alphabetical order starts them early, beside the other tests. -->
           <forkCount>2</forkCount>
           <runOrder>alphabetical</runOrder>
@@ -437,6 +439,36 @@
   </build>
 
   <profiles>
+    <profile>
+      <!-- Measures the test JVMs, not their child processes. Runs add up in target/site/jacoco. -->
+      <id>coverage</id>
+      <build>
+        <plugins>
+          <plugin>
+            <groupId>org.jacoco</groupId>
+            <artifactId>jacoco-maven-plugin</artifactId>
+            <version>0.8.14</version>
+            <configuration>
+              <propertyName>coverage.agent</propertyName>
+              <includes>
+                <include>io/github/kafkak3s/**</include>
+              </includes>
+              <excludes>
+                <exclude>**/*.jar</exclude>
+              </excludes>
+            </configuration>
+            <executions>
+              <execution>
+                <goals>
+                  <goal>prepare-agent</goal>
+                  <goal>report</goal>
+                </goals>
+              </execution>
+            </executions>
+          </plugin>
+        </plugins>
+      </build>
+    </profile>
     <profile>
       <!-- Static analysis: mvn -Perrorprone test-compile -pl kafka-k3s-maven-plugin -->
       <id>errorprone</id>
