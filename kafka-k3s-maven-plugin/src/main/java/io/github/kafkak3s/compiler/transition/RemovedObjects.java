@@ -23,14 +23,23 @@ final class RemovedObjects {
   private static final Set<String> KEPT =
       Set.of("CustomResourceDefinition", "Namespace", "PersistentVolume", "PersistentVolumeClaim");
 
-  private final Map<String, Set<String>> byNamespace = new TreeMap<>();
-
   private static final String POLICY = "ValidatingAdmissionPolicy";
+
+  /**
+   * Waits up to a minute until a StatefulSet may be deleted. The API server loads a changed
+   * admission policy asynchronously, and the old policy still protects a removed pool.
+   */
+  private static final String AWAIT_POLICY =
+      "for try in $(seq 30); do kubectl -n %s delete statefulset/%s --dry-run=server --ignore-not-found >/dev/null 2>&1 && break; sleep 2; done; ";
+
+  private final Map<String, Set<String>> byNamespace = new TreeMap<>();
+  private String awaitPolicy = "";
 
   void compare(ClusterFacts before, ClusterFacts after, BreakingChanges breaking) {
     Map<String, K8sObject> gone = before.objects();
     gone.keySet().removeAll(after.objects().keySet());
     Set<String> needed = after.secrets();
+    boolean hasPolicy = after.objects().values().stream().anyMatch(object -> object.is(POLICY));
     for (K8sObject object : gone.values()) {
       if (object.is(POLICY)) {
         // The policy rejects manifests that omit it, so a sync never gets as far as deleting it.
@@ -40,6 +49,9 @@ final class RemovedObjects {
             ("kubectl patch %1$sbinding,%1$s %2$s --type=merge -p '{\"metadata\":{\"finalizers\":null}}'"
                     + " && kubectl delete %1$sbinding,%1$s %2$s")
                 .formatted(POLICY.toLowerCase(Locale.ROOT), object.name()));
+      }
+      if (hasPolicy && object.is("StatefulSet")) {
+        awaitPolicy = AWAIT_POLICY.formatted(object.namespace(), object.name());
       }
       boolean isNeeded =
           SecretSource.of(object).stream().anyMatch(secret -> needed.contains(secret.name()));
@@ -58,6 +70,6 @@ final class RemovedObjects {
             .formatted(
                 each.getKey().isEmpty() ? "" : "-n " + each.getKey() + " ",
                 String.join(" ", each.getValue())))
-        .collect(Collectors.joining("; "));
+        .collect(Collectors.joining("; ", awaitPolicy, ""));
   }
 }
