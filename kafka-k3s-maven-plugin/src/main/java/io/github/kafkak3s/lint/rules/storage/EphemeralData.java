@@ -67,8 +67,9 @@ public final class EphemeralData implements ClusterRule {
                     emptied.container().name(),
                     node.podName(),
                     emptied.directory().path()))
-        .help("remove \"%s\"; to reset a single pod, delete its PersistentVolumeClaim"
-            .formatted(emptied.command()));
+        .help(
+            "remove \"%s\"; to reset a single pod without losing records, see docs/replace-a-disk.md"
+                .formatted(emptied.command()));
   }
 
   private static void report(

@@ -1,0 +1,54 @@
+package io.github.kafkak3s.operations.runbook;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertNotEquals;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import io.github.kafkak3s.lab.BareNode;
+import io.github.kafkak3s.lab.BareNodes;
+import io.github.kafkak3s.lab.LabClient;
+import io.github.kafkak3s.lab.LabKubectl;
+import io.github.kafkak3s.lab.Reproduces;
+import io.github.kafkak3s.lab.Runbook;
+import java.util.List;
+
+/** Runs the check that precedes the deletion of a PVC, as documented, against real brokers. */
+public class ReplicaCheckConsequences {
+  private static final String SAFE = "Every partition is in sync on another broker.";
+
+  @Reproduces({})
+  void listsOnlyPartitionsThatWouldBeLost(String release) throws Exception {
+    LabKubectl.assumeTools(release);
+    String check = Runbook.of("docs/replace-a-disk.md").block(SAFE);
+    try (BareNodes nodes = BareNodes.of(release)) {
+      nodes.node(0, nodes.combined(0, 0)).format().startAndAwaitClientPort();
+      BareNode affected = nodes.node(2, nodes.broker(2, 0)).format().startAndAwaitClientPort();
+      LabClient client = nodes.client(0);
+      client.awaitQuorum(1, 2);
+      LabKubectl kubectl = new LabKubectl(nodes.machine());
+
+      client.createTopic("replicated", 2, 2);
+      assertEquals(SAFE, kubectl.run(check).strip());
+
+      // Kafka places one of the two partitions on each broker.
+      client.createTopic("single", 2, 1);
+      assertListsOneSingleReplicaPartition(kubectl.run(check));
+
+      affected.stop();
+      assertListsOneSingleReplicaPartition(kubectl.run(check));
+
+      BareNode.ProcessResult failed = kubectl.tryRun(check.replace("--describe", "--unknown"));
+      assertNotEquals(0, failed.exit());
+      assertFalse(failed.output().contains(SAFE), failed::output);
+    }
+  }
+
+  private static void assertListsOneSingleReplicaPartition(String output) {
+    List<String> listed =
+        output.lines().filter(line -> line.contains("Partition: ")).toList();
+    assertEquals(1, listed.size(), output);
+    assertTrue(listed.get(0).matches(".*Topic: single\\s.*Replicas: 2\\s.*"), output);
+    assertFalse(output.contains(SAFE), output);
+  }
+}
