@@ -6,6 +6,7 @@ import static io.github.kafkak3s.core.diagnostics.TransitionRules.STORAGE_SHRINK
 
 import io.github.kafkak3s.compiler.transition.ClusterFacts.Fact;
 import io.github.kafkak3s.core.diagnostics.Place;
+import io.github.kafkak3s.core.kafka.Role;
 import io.github.kafkak3s.core.kubernetes.Quantity;
 import io.github.kafkak3s.core.yaml.YamlMap;
 import io.github.kafkak3s.core.yaml.YamlNode;
@@ -14,6 +15,7 @@ import io.github.kafkak3s.manifests.nodes.KafkaNode;
 import io.github.kafkak3s.manifests.objects.K8sObject;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.stream.Collectors;
@@ -21,6 +23,7 @@ import java.util.stream.Collectors;
 /** Checks changes that Kubernetes cannot apply to a StatefulSet, its PVCs or their volumes. */
 record StatefulSetTransitions(ClusterFacts before, ClusterFacts after, BreakingChanges breaking) {
   private static final String[] USER = {"spec", "template", "spec", "securityContext", "runAsUser"};
+  private static final String RETENTION_BYTES = "log.retention.bytes";
 
   void compare() {
     before.statefulSets().forEach((name, was) -> {
@@ -127,19 +130,11 @@ record StatefulSetTransitions(ClusterFacts before, ClusterFacts after, BreakingC
     String oldClass = was.textAt("spec", "storageClassName");
     String newClass = now.textAt("spec", "storageClassName");
     if (!oldClass.equals(newClass)) {
-      breaking.add(
-          STORAGE_SHRINK,
+      reportClassChange(
+          set,
           was.placeOf("spec"),
-          ("the storage class of claim %s of StatefulSet %s changes from \"%s\" to \"%s\": "
-                  + "a claim cannot change its class")
-              .formatted(claim, set.name(), oldClass, newClass),
-          "restore the class, or accept it and give one pod at a time a new claim"
-              + " (docs/replace-a-disk.md)");
-      addReplacement(set);
-      breaking.addStep(
-          STORAGE_SHRINK,
-          "then give one pod of %s at a time a new claim, as if its disk were lost"
-              .formatted(set.name()));
+          "the storage class of claim %s of StatefulSet %s changes from \"%s\" to \"%s\": a claim cannot change its class"
+              .formatted(claim, set.name(), oldClass, newClass));
     } else if (isSmaller(newSize, size)) {
       breaking.add(
           STORAGE_SHRINK,
@@ -154,12 +149,12 @@ record StatefulSetTransitions(ClusterFacts before, ClusterFacts after, BreakingC
           was.place(),
           "the claim template %s of StatefulSet %s changes".formatted(claim, set.name()));
     } else {
-      immutable(
-          set,
-          was.place(),
-          "the size of claim template %s of StatefulSet %s changes from %s to %s"
-              .formatted(claim, set.name(), size, newSize));
-      if (!before.storageClass(was).isNodeLocal()) {
+      String change = "the size of claim template %s of StatefulSet %s changes from %s to %s"
+          .formatted(claim, set.name(), size, newSize);
+      if (before.storageClass(was).isNodeLocal()) {
+        reportLocalResize(set, was, change);
+      } else {
+        immutable(set, was.place(), change);
         breaking.addStep(
             IMMUTABLE_CHANGE,
             "enlarge the existing claims, if storage class %s can expand volumes; if it cannot, restore the size: log.retention.bytes follows it, and the old volumes would fill up"
@@ -168,6 +163,58 @@ record StatefulSetTransitions(ClusterFacts before, ClusterFacts after, BreakingC
                 .formatted(pods(set), set.namespace(), claim, newSize));
       }
     }
+  }
+
+  /** Reports a changed storage class, which takes effect only when a pod's PVCs are replaced. */
+  private void reportClassChange(K8sObject set, Place place, String message) {
+    String replacePvcs = onlyCopy(set)
+        .map(copy ->
+            "keep the PVCs of %s, which hold the only copy of %s. Add Kafka nodes before you replace them (docs/scaling.md)"
+                .formatted(set.name(), copy))
+        .orElse(
+            "replace the PVCs of %s one pod at a time, each after checking for partitions that have no other replica (docs/replace-a-disk.md)"
+                .formatted(set.name()));
+    breaking.add(
+        STORAGE_SHRINK, place, message, "restore the class, or accept it and " + replacePvcs);
+    addReplacement(set);
+    breaking.addStep(STORAGE_SHRINK, "then " + replacePvcs);
+  }
+
+  /** Names the data that exists only on a StatefulSet's PVCs, whatever the replication factors. */
+  private Optional<String> onlyCopy(K8sObject set) {
+    if (isOnlyNode(Role.BROKER, set)) {
+      return Optional.of("every record");
+    }
+    return isOnlyNode(Role.CONTROLLER, set)
+        ? Optional.of("the cluster metadata")
+        : Optional.empty();
+  }
+
+  private boolean isOnlyNode(Role role, K8sObject set) {
+    return before.nodes(role).keySet().equals(Set.of(set.name() + "-0"));
+  }
+
+  /** Reports a larger size for node-local volumes, which cannot be expanded. */
+  private void reportLocalResize(K8sObject set, YamlMap claim, String change) {
+    String retention = before.setting(RETENTION_BYTES, "-1");
+    String newRetention = after.setting(RETENTION_BYTES, "-1");
+    String effect = "storage class %s enlarges no existing volume"
+        .formatted(claim.textAt("spec", "storageClassName"));
+    if (!retention.equals(newRetention)) {
+      effect += ", but %s changes from %s to %s for each partition, which restarts the brokers"
+          .formatted(RETENTION_BYTES, retention, newRetention);
+    }
+    breaking.add(
+        IMMUTABLE_CHANGE,
+        claim.place(),
+        change + ", which the API server rejects; " + effect,
+        "restore the size. To keep more records, check the free space on the Kubernetes nodes and set %s in spec.config"
+            .formatted(RETENTION_BYTES));
+    breaking.addStep(
+        IMMUTABLE_CHANGE,
+        "before the push, check the free space on the Kubernetes nodes of %s: %s"
+            .formatted(set.name(), effect));
+    addReplacement(set);
   }
 
   /** Returns the pod names of a StatefulSet, separated by spaces. */
@@ -220,7 +267,7 @@ record StatefulSetTransitions(ClusterFacts before, ClusterFacts after, BreakingC
     if (isNodeLocal(was) && !labels.isEmpty()) {
       breaking.addStep(
           ROLL,
-          "the pods of %s cannot move to other nodes, since their volumes are there: before the push, give these nodes the labels %s"
+          "the pods of %s stay on the Kubernetes nodes that hold their volumes: before the push, give those nodes the labels %s, or the pods become Pending. To move the pods, follow docs/kubernetes-nodes.md, \"Moving to other nodes\""
               .formatted(name, String.join(", ", labels)));
     }
   }
