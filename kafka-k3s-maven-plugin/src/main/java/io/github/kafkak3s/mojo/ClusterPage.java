@@ -2,6 +2,7 @@ package io.github.kafkak3s.mojo;
 
 import io.github.kafkak3s.compiler.Compilation;
 import io.github.kafkak3s.core.diagnostics.Findings;
+import io.github.kafkak3s.core.diagnostics.RuleTable;
 import io.github.kafkak3s.operations.runbook.RunbookPage;
 import io.github.kafkak3s.operations.status.CommittedManifests;
 import java.nio.file.Files;
@@ -9,6 +10,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.Supplier;
 import org.apache.maven.plugin.MojoFailureException;
 
 /**
@@ -36,12 +38,16 @@ record ClusterPage(BuildModule module, String page, String environment, String p
         .toList();
   }
 
-  /** Returns a runbook adapted to the selected cluster. Other pages are returned unchanged. */
-  String of(String text, List<CommittedManifests> clusters) throws MojoFailureException {
-    if (!RunbookPage.isRunbook(page, text)) {
+  /**
+   * Returns a runbook, or the commands of a rule page, adapted to the selected cluster. Other pages
+   * are returned unchanged, without reading the clusters.
+   */
+  String of(String text, Supplier<List<CommittedManifests>> clusters) throws MojoFailureException {
+    boolean isRunbook = RunbookPage.isRunbook(page, text);
+    if (!isRunbook && !(isRulePage() && RunbookPage.hasCommands(text))) {
       return text;
     }
-    List<CommittedManifests> chosen = clusters.stream()
+    List<CommittedManifests> chosen = clusters.get().stream()
         .filter(each -> environment == null || each.environment().equals(environment))
         .filter(each -> !each.brokers().isEmpty())
         .toList();
@@ -55,7 +61,14 @@ record ClusterPage(BuildModule module, String page, String environment, String p
     if (pod != null && !cluster.hasNode(pod)) {
       throw new MojoFailureException("pod: " + cluster.directory() + " has no pod " + pod);
     }
-    return RunbookPage.of(page, text, cluster.bundle(), Optional.ofNullable(pod));
+    Optional<String> failed = Optional.ofNullable(pod);
+    return isRunbook
+        ? RunbookPage.of(page, text, cluster.bundle(), failed)
+        : RunbookPage.withCommandsFor(text, cluster.bundle(), failed);
+  }
+
+  private boolean isRulePage() {
+    return RuleTable.rows().stream().anyMatch(row -> row.rule().page().equals(page + ".md"));
   }
 
   private String examples(List<CommittedManifests> clusters) {

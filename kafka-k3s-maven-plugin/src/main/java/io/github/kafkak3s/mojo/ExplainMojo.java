@@ -53,12 +53,7 @@ public final class ExplainMojo extends AbstractClusterMojo {
       return;
     }
     if (page != null) {
-      String name = ManualPages.canonicalName(page);
-      String text = ManualPages.text(name);
-      print(
-          GitOpsPage.NAME.equals(name + ".md")
-              ? GitOpsPage.filled(text, module())
-              : new ClusterPage(module(), name, environment, pod).of(text, clusters()));
+      printPage(page);
       return;
     }
     if (rule == null) {
@@ -70,7 +65,16 @@ public final class ExplainMojo extends AbstractClusterMojo {
       throw new MojoFailureException(
           "no rule is named \"" + rule + "\"" + (hint.isEmpty() ? "" : "; " + hint));
     }
-    print(RuleTable.page(found.get().rule()));
+    printPage(found.get().rule().page());
+  }
+
+  private void printPage(String givenName) throws MojoFailureException {
+    String name = ManualPages.canonicalName(givenName);
+    String text = ManualPages.text(name);
+    print(
+        GitOpsPage.NAME.equals(name + ".md")
+            ? GitOpsPage.filled(text, module())
+            : new ClusterPage(module(), name, environment, pod).of(text, this::clusters));
   }
 
   /** Returns the clusters of all modules, from the committed manifests or else from kafka.yaml. */

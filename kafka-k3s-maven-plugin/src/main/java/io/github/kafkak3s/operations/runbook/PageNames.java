@@ -58,6 +58,10 @@ final class PageNames {
     return tools;
   }
 
+  boolean hasOneBroker() {
+    return cluster.brokers().size() == 1;
+  }
+
   String namespace() {
     return first.object().namespace();
   }

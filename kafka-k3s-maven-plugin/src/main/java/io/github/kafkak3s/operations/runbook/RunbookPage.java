@@ -19,8 +19,14 @@ import java.util.stream.Stream;
  */
 public final class RunbookPage {
   private static final Pattern WITH_TLS = Pattern.compile("(?m)^( *)# with tls: (.*\\R)");
-  private static final String PRINT = "mvn kafka-k3s:explain -Dpage=";
   private static final String CLUSTER = "This is for the cluster `kafka` in the namespace `kafka`.";
+  private static final String ONLY_BROKER =
+      " It has one broker, whose disk holds the only copy of every record.";
+
+  /** Matches a shell block or code span with a command for the example cluster. */
+  private static final Pattern COMMAND =
+      Pattern.compile("```sh\\R[^`]*kubectl -n kafka [^`]*```|`kubectl -n kafka [^`]*`");
+
   private static final int TOOL = "/opt/kafka/bin/".length();
 
   /** The replacement function for each regular expression, in matching order. */
@@ -39,11 +45,13 @@ public final class RunbookPage {
         "kafka-[0-9][.]kafka[.]kafka[.]svc[.]cluster[.]local",
         text -> names.host(text.charAt("kafka-".length()) - '0'));
     replacements.put("data-kafka-[0-9]", text -> names.claims(number(text)));
-    replacements.put("(?<=--controller-id )[0-9]", text -> names.nodeId(number(text)));
+    replacements.put(
+        "(?<=--controller-id |--entity-name |Isr: )[0-9](?!\\w)",
+        text -> names.nodeId(number(text)));
     replacements.put("(?<![\\w.-])kafka-[0-9](?!\\w)", text -> names.pod(number(text)));
     replacements.put("(?<![\\w.-])kafka-tls\\b", text -> names.certificate());
     replacements.put("(?<=deploy/|secrets/)kafka(?![\\w-])", text -> names.directory());
-    replacements.put("(?<=statefulset/)kafka(?![\\w-])", text -> names.statefulSet());
+    replacements.put("(?<=statefulset[/ ])kafka(?![\\w-])", text -> names.statefulSet());
     replacements.put(
         "(?<=-n |namespace |namespace: |namespace `)kafka(?![\\w-])", text -> names.namespace());
     replacements.put(
@@ -60,7 +68,12 @@ public final class RunbookPage {
    * command.
    */
   public static boolean isRunbook(String name, String page) {
-    return page.contains(PRINT + name);
+    return marker(name).matcher(page).find();
+  }
+
+  /** Matches the code span that marks a runbook. The sentence around it may have any wording. */
+  private static Pattern marker(String name) {
+    return Pattern.compile("`mvn kafka-k3s:explain -Dpage=" + Pattern.quote(name) + "( [^`]*)?`");
   }
 
   /**
@@ -75,11 +88,29 @@ public final class RunbookPage {
   public static String of(
       String name, String page, ManifestModel cluster, Optional<String> failed) {
     PageNames names = new PageNames(cluster, failed);
+    String introduction = names.hasOneBroker() ? CLUSTER + ONLY_BROKER : CLUSTER;
     String text = WITH_TLS.matcher(page).replaceAll(names.tools().isSecured() ? "$1$2" : "");
     return new RunbookPage(names)
         .replace(Stream.of(text.split("\\R{2}", -1))
-            .map(paragraph -> paragraph.contains(PRINT + name) ? CLUSTER : paragraph)
+            .map(paragraph -> isRunbook(name, paragraph) ? introduction : paragraph)
             .collect(Collectors.joining("\n\n")));
+  }
+
+  /** Returns whether a page contains {@code kubectl} commands for the example cluster. */
+  public static boolean hasCommands(String page) {
+    return COMMAND.matcher(page).find();
+  }
+
+  /**
+   * Returns a page in which only the {@code kubectl} commands are adapted to a cluster. This suits
+   * rule pages, whose examples and explanations are not about the user's cluster.
+   */
+  public static String withCommandsFor(
+      String page, ManifestModel cluster, Optional<String> failed) {
+    RunbookPage runbook = new RunbookPage(new PageNames(cluster, failed));
+    return COMMAND
+        .matcher(page)
+        .replaceAll(command -> Matcher.quoteReplacement(runbook.replace(command.group())));
   }
 
   private String replace(String text) {

@@ -6,6 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import io.github.kafkak3s.CaseFiles;
 import io.github.kafkak3s.compiler.GoldenBundles;
 import io.github.kafkak3s.core.diagnostics.Findings;
+import io.github.kafkak3s.core.diagnostics.RuleTable;
 import io.github.kafkak3s.manifests.ManifestModel;
 import io.github.kafkak3s.operations.status.CommittedManifests;
 import java.io.IOException;
@@ -51,6 +52,7 @@ class RunbookPageTest {
         DISK,
         "kafka-tools",
         "kafka-upgrades",
+        "kubernetes-nodes",
         "network-policies",
         "protection",
         "rolling-updates",
@@ -84,6 +86,12 @@ class RunbookPageTest {
   }
 
   @Test
+  void onlyThePagesOwnExplainCommandMarksRunbook() {
+    assertTrue(RunbookPage.isRunbook("status", "Any text: `mvn kafka-k3s:explain -Dpage=status`"));
+    assertFalse(RunbookPage.isRunbook("kafka", "`mvn kafka-k3s:explain -Dpage=kafka-tools`"));
+  }
+
+  @Test
   void addsClientConfigForSecuredCluster() throws IOException {
     assertHas(
         page(DISK, "secured", "orders-0"),
@@ -107,6 +115,53 @@ class RunbookPageTest {
         "exec events-brokers-0 -c kafka -- /opt/kafka/bin/kafka-topics.sh",
         "reformat: [events-controllers-2]");
     assertHas(page(DISK, "confluent-image", null), " -- /usr/bin/kafka-topics \\\n");
+  }
+
+  @Test
+  void checksReplicasOfTheAffectedNodeId() throws IOException {
+    assertHas(
+        page(DISK, "cert-manager", "events-brokers-1"), "|Isr: 101(", "drain: [events-brokers-1]");
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {DISK, "kubernetes-nodes"})
+  void warnsThatSingleBrokerHoldsTheOnlyCopy(String name) throws IOException {
+    String warning = "It has one broker, whose disk holds the only copy of every record.";
+    assertHas(page(name, "single", null), warning);
+    assertFalse(page(name, "smallest", null).contains(warning));
+  }
+
+  @Test
+  void replacesExampleNamesInCommandsOfAllRulePages() throws IOException {
+    ManifestModel cluster = cluster("cert-manager");
+    for (RuleTable.Row row : RuleTable.rows()) {
+      String page =
+          RunbookPage.withCommandsFor(RuleTable.page(row.rule()), cluster, Optional.empty());
+      assertFalse(page.contains("kubectl -n kafka "), page);
+      page.lines()
+          .filter(line -> line.contains("kubectl -n "))
+          .forEach(line -> assertFalse(EXAMPLE_NAMES.matcher(line).find(), line));
+    }
+  }
+
+  @Test
+  void usesRealNodeIdInRulePageCommand() throws IOException {
+    assertHas(rulePage("KK9520"), "exec events-brokers-0 -c kafka", "--entity-name 100 ");
+  }
+
+  @Test
+  void usesRealStatefulSetInRulePageCommand() throws IOException {
+    assertHas(rulePage("KK9501"), "delete statefulset events-brokers --cascade=orphan");
+  }
+
+  @Test
+  void keepsExampleNamesInRulePageText() throws IOException {
+    assertHas(rulePage("KK9513"), "it restarts `kafka-2`", "-l kafka-k3s/cluster=events");
+  }
+
+  private static String rulePage(String id) throws IOException {
+    return RunbookPage.withCommandsFor(
+        RuleTable.page(RuleTable.rule(id)), cluster("cert-manager"), Optional.empty());
   }
 
   @Test
