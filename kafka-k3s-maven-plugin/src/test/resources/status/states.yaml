@@ -1680,9 +1680,24 @@ elsewhere:
   - {kind: Pod, metadata: {name: etl-1, namespace: etl}, spec: {containers: [{name: app, env: [{name: SERVERS, value: "kafka-bootstrap.kafka:9092"}]}]}, status: {phase: Running}}
   - {kind: Pod, metadata: {name: short, namespace: web}, spec: {containers: [{name: app, env: [{name: SERVERS, value: "kafka-bootstrap:9092"}]}]}, status: {phase: Running}}
   - {kind: Pod, metadata: {name: staged, namespace: web}, spec: {containers: [{name: app, env: [{name: SERVERS, value: "kafka-bootstrap.kafka-staging.svc:9092"}]}]}, status: {phase: Running}}
-  - {kind: Pod, metadata: {name: agent, namespace: web}, spec: {hostNetwork: true, containers: [{name: app, env: [{name: SERVERS, value: "kafka-bootstrap.kafka:9092"}]}]}, status: {phase: Running}}
   - {kind: Pod, metadata: {name: mail-1, namespace: mail}, spec: {containers: [{name: app, envFrom: [{secretRef: {name: kafka-user-shop}}]}]}, status: {phase: Running}}
   - {kind: StatefulSet, metadata: {name: kafka, namespace: kafka-staging, labels: {kafka-k3s/cluster: kafka}}}
+---
+state: client on the host network behind a selector for all namespaces
+changes:
+  NetworkPolicy/kafka spec/ingress: [{from: [{namespaceSelector: {}}]}]
+elsewhere:
+  - {kind: Pod, metadata: {name: agent, namespace: web}, spec: {hostNetwork: true, nodeName: node-1, containers: [{name: app, env: [{name: SERVERS, value: "kafka-bootstrap.kafka:9092"}]}]}, status: {phase: Running}}
+---
+state: client on the host network that an ipBlock may admit
+changes:
+  NetworkPolicy/kafka spec/ingress: [{from: [{podSelector: {}}, {ipBlock: {cidr: 10.42.0.0/32}}]}]
+elsewhere:
+  - {kind: Pod, metadata: {name: agent, namespace: web}, spec: {hostNetwork: true, nodeName: node-1, containers: [{name: app, env: [{name: SERVERS, value: "kafka-bootstrap.kafka:9092"}]}]}, status: {phase: Running}}
+---
+state: client on the host network with the default policy
+elsewhere:
+  - {kind: Pod, metadata: {name: agent, namespace: web}, spec: {hostNetwork: true, nodeName: node-1, containers: [{name: app, env: [{name: SERVERS, value: "kafka-bootstrap.kafka:9092"}]}]}, status: {phase: Running}}
 ---
 state: Secret that was corrected after the first crash
 bundle: secured

@@ -41,6 +41,9 @@ public record PolicyView(ManifestModel bundle) {
     /** A source outside the namespace of the policy. */
     static final Peer OUTSIDE = new Peer(Optional.empty(), "", Optional.empty());
 
+    /** A pod on the host network of another Kubernetes node, which no selector matches. */
+    static final Peer HOST = new Peer(Optional.empty(), "<host>", Optional.empty());
+
     static Peer of(Workload workload) {
       return new Peer(Optional.of(workload), "", Optional.empty());
     }
@@ -71,6 +74,11 @@ public record PolicyView(ManifestModel bundle) {
     return access.type() == ExternalAccess.Type.ROUTE
         ? blockingOtherPods(target, port).isPresent()
         : blocking("ingress", target, "TCP", port, Peer.OUTSIDE).isPresent();
+  }
+
+  /** Returns the policy that closes a workload's port to pods on the host network, if any. */
+  public Optional<Block> blockingHostNetwork(Workload target, int port) {
+    return blocking("ingress", target, "TCP", port, Peer.HOST);
   }
 
   /** Returns the policy that blocks a workload's access to the cluster DNS, if any. */
@@ -156,6 +164,9 @@ public record PolicyView(ManifestModel bundle) {
   private boolean maySelect(YamlNode peer, String namespace, Peer other) {
     if (other.equals(Peer.OUTSIDE)) {
       return peer.at("namespaceSelector") != null;
+    }
+    if (other.equals(Peer.HOST)) {
+      return false;
     }
     if (other.except().isPresent()) {
       return !selectsOnly(peer, other.except().get());

@@ -24,6 +24,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
+import java.util.function.BiFunction;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
@@ -93,8 +94,9 @@ record NetworkProblems(StatusContext context) {
     }
     PolicyView view = livePolicies();
     K8sObject stranger = object("{kind: Pod, metadata: {namespace: '-'}, spec: {containers: []}}");
-    boolean isClosed =
-        services.stream().anyMatch(each -> block(view, stranger, each).isPresent());
+    boolean isClosed = services.stream()
+        .anyMatch(
+            each -> block(view, stranger, each).or(() -> hostBlock(view, each)).isPresent());
     List<K8sObject> others = new ArrayList<>(isClosed ? context.allNamespaceObjects() : List.of());
     others.removeIf(this::isInKafkaNamespace);
     List<PodState> pods = new ArrayList<>(context.live().pods());
@@ -138,8 +140,6 @@ record NetworkProblems(StatusContext context) {
         Pattern.compile("(?<![\\w-])" + Pattern.quote(service.name()) + domain + ":[0-9]{4}");
     return pod.phase().matches("Running|Pending")
         && !pod.isTerminating()
-        // NetworkPolicies may not apply to host network pods.
-        && !pod.object().node().textAt("spec", "hostNetwork").equals("true")
         && (isOurSecret
                 && pod.requiredObjects("Secret").stream().anyMatch(each -> each.startsWith(users))
             || pod.object().node().scalarsAt("spec").stream()
@@ -152,17 +152,35 @@ record NetworkProblems(StatusContext context) {
    */
   private static Optional<Block> block(PolicyView view, K8sObject pod, Service service) {
     Workload source = pod.workload().orElseThrow();
+    return block(view, service, (target, port) -> view.blocking(source, target, port));
+  }
+
+  private static Optional<Block> hostBlock(PolicyView view, Service service) {
+    return block(view, service, view::blockingHostNetwork);
+  }
+
+  private static Optional<Block> block(
+      PolicyView view, Service service, BiFunction<Workload, Integer, Optional<Block>> blocking) {
     List<Block> blocks = view.bundle().kafkaWorkloads().stream()
         .filter(service::selects)
         .limit(1)
-        .flatMap(target -> service.ports().stream()
-            .flatMap(port -> view.blocking(source, target, port.port()).stream()))
+        .flatMap(target ->
+            service.ports().stream().flatMap(port -> blocking.apply(target, port.port()).stream()))
         .toList();
     boolean isOpen = blocks.size() < service.ports().size();
     return isOpen ? Optional.empty() : blocks.stream().findFirst();
   }
 
   private Optional<Problem> ofClient(PolicyView view, PodState client, Service service) {
+    if (client.object().node().textAt("spec", "hostNetwork").equals("true")) {
+      // A pod always accepts connections from its own Kubernetes node.
+      return hostBlock(view, service)
+          .filter(block ->
+              !context.pods(pod -> !pod.nodeName().equals(client.nodeName())).isEmpty())
+          .map(block -> Causes.of(
+                  context, "blocked host network", block.policy().object().name())
+              .of(List.of(client.name())));
+    }
     String namespace = client.object().namespace();
     String what = " for clients in namespace " + namespace;
     String add = "add {namespace: " + namespace + "} to networkPolicy.clients";
