@@ -15,3 +15,9 @@ spec:
   config:
     # Kafka's default, on which clients may rely.
     auto.create.topics.enable: true
+  # The new cluster has no Service for kafka-svc:9092. Point clients to kafka-bootstrap:9092.
+# Replaced by this file: StatefulSet kafka, Service kafka-svc.
+# Not carried over from StatefulSet kafka: containers[kafka-container].command.
+# Settings that the plugin generates anew: advertised.listeners, controller.listener.names,
+# controller.quorum.voters, listener.security.protocol.map, listeners, log.dirs, node.id,
+# process.roles.

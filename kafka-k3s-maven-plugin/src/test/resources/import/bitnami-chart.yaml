@@ -16,3 +16,10 @@ spec:
     # Kafka's default, on which clients may rely.
     auto.create.topics.enable: true
     log.retention.hours: 720
+  # The new cluster has no Service for kafka-controller-headless:9092. Point clients to
+  # kafka-bootstrap:9092.
+# Replaced by this file: StatefulSet kafka-controller, Service kafka-controller-headless.
+# Not carried over from StatefulSet kafka-controller: securityContext,
+# containers[kafka].securityContext.
+# Settings that the plugin generates anew: advertised.listeners, controller.listener.names,
+# inter.broker.listener.name, listener.security.protocol.map, listeners, process.roles.

@@ -18,3 +18,12 @@ spec:
   config:
     # Kafka's default, on which clients may rely.
     auto.create.topics.enable: true
+  # The new cluster has no Service for kafka-headless:9092, kafka-headless:9094. Point clients to
+  # kafka-bootstrap:9092.
+# Replaced by this file: StatefulSet kafka, Service kafka-headless, Service kafka.
+# Not carried over from StatefulSet kafka: securityContext, containers[kafka].command,
+# containers[kafka].livenessProbe, containers[kafka].readinessProbe.
+# Variables that are not carried over: KAFKA_KRAFT_CLUSTER_ID, ALLOW_PLAINTEXT_LISTENER.
+# Settings that the plugin generates anew: advertised.listeners, controller.listener.names,
+# controller.quorum.voters, inter.broker.listener.name, listener.security.protocol.map, listeners,
+# node.id, process.roles.

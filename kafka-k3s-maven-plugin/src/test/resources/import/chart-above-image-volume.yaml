@@ -16,3 +16,9 @@ spec:
   config:
     # Kafka's default, on which clients may rely.
     auto.create.topics.enable: true
+# Replaced by this file: StatefulSet events, Service events, ConfigMap events-config.
+# Not carried over from StatefulSet events: securityContext, containers[kafka].command,
+# containers[kafka].args, volumeClaimTemplates[data].
+# Settings that the plugin generates anew: advertised.listeners, controller.listener.names,
+# controller.quorum.voters, inter.broker.listener.name, listener.security.protocol.map, listeners,
+# log.dirs, node.id, process.roles.

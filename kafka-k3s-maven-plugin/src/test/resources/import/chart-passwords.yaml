@@ -14,6 +14,8 @@ spec:
     controller: {replicas: 3, runAsUser: 1001, storage: {size: 8Gi, logDir: data}}
   # The clients of CLIENT used SASL_PLAINTEXT with PLAIN; here they need SASL_SSL with
   # SCRAM-SHA-512.
+  # The new cluster has no Service for bus-nodes:9092, bus-nodes:9094. Point clients to
+  # bus-bootstrap:9092.
   listeners: {CLIENT: {port: 9092, for: clients}}
   # Keys are not copied: mvn kafka-k3s:secrets makes this Secret.
   tls: {secret: bus-tls}
@@ -24,3 +26,14 @@ spec:
     # Kafka's default, on which clients may rely.
     auto.create.topics.enable: true
     log.retention.hours: 336
+# Replaced by this file: StatefulSet bus-controller, Service bus-nodes, Service bus, ConfigMap
+# bus-options.
+# Not carried over from StatefulSet bus-controller: securityContext, initContainers[fill],
+# containers[kafka].securityContext, volumes[config].
+# Not carried over from ConfigMap bus-options: data.fill.sh.
+# Variables that are not carried over: KAFKA_INTER_BROKER_USER.
+# Settings that the plugin generates anew: advertised.listeners, controller.listener.names,
+# controller.quorum.voters, inter.broker.listener.name, listener.name.client.plain.sasl.jaas.config,
+# listener.name.controller.plain.sasl.jaas.config, listener.name.internal.plain.sasl.jaas.config,
+# listener.security.protocol.map, listeners, log.dir, node.id, process.roles,
+# sasl.enabled.mechanisms, sasl.mechanism.controller.protocol, sasl.mechanism.inter.broker.protocol.

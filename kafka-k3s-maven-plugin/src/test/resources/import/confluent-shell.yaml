@@ -14,3 +14,14 @@ spec:
   config:
     # Kafka's default, on which clients may rely.
     auto.create.topics.enable: true
+  # The new cluster has no Service for kafka-headless:9092. Point clients to kafka-bootstrap:9092.
+# Replaced by this file: Namespace kafka-kraft, StatefulSet kafka, Service kafka-headless,
+# PodDisruptionBudget kafka.
+# Not carried over from StatefulSet kafka: terminationGracePeriodSeconds, securityContext,
+# containers[kafka].command, containers[kafka].args, containers[kafka].startupProbe,
+# containers[kafka].readinessProbe, volumes[config].
+# Not carried over from PodDisruptionBudget kafka: maxUnavailable.
+# Variables that are not carried over: BASE_ID.
+# Settings that the plugin generates anew: advertised.listeners, controller.listener.names,
+# controller.quorum.voters, inter.broker.listener.name, listener.security.protocol.map, listeners,
+# log.dirs, node.id, process.roles.

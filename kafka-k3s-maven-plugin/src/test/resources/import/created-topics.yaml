@@ -8,7 +8,8 @@ metadata: {name: broker, namespace: shop}
 # created-topics/deployment.yaml:11:16 (KK1015).
 spec:
   # Instead of the image wurstmeister/kafka:2.13-2.8.1: it is not apache/kafka or
-  # confluentinc/cp-kafka.
+  # confluentinc/cp-kafka. Its tag names no supported release, so 3.9.2 may differ from the old one
+  # (KK0005).
   version: 3.9.2
   # The manifests run Kafka with ZooKeeper; here the nodes are controllers as well (KK3019).
   nodePools:
@@ -31,3 +32,6 @@ spec:
       # Left out: partitions: many (KK0003: "many" is not an integer from 1 to 10000)
   # It is unknown how clients authenticated: here every client may do everything. To prevent it,
   # write tls, authentication and users.
+# Replaced by this file: Deployment broker.
+# Not carried over from Deployment broker: containers[kafka].lifecycle.
+# Settings that the plugin generates anew: advertised.listeners.

@@ -13,4 +13,8 @@ spec:
     # Kafka's default, on which clients may rely.
     auto.create.topics.enable: true
     log.retention.hours: 72
-# Not in here: init container plugins, nodeAffinity, annotation sidecar.istio.io/inject.
+# Replaced by this file: StatefulSet bus.
+# Not carried over from StatefulSet bus: metadata.annotations.sidecar.istio.io/inject,
+# affinity.nodeAffinity, initContainers[owner], initContainers[plugins].
+# Settings that the plugin generates anew: controller.listener.names, controller.quorum.voters,
+# listeners, log.dirs, node.id, process.roles.

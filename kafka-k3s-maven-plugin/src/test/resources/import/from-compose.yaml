@@ -17,6 +17,7 @@ spec:
       # cluster.
       storage: {size: 10Gi}
   # Not carried over: the listener HOST, whose clients are told to connect to localhost.
+  # The new cluster has no Service for queue:9092. Point clients to queue-bootstrap:29092.
   listeners: {DOCKER: {port: 29092, for: clients}}
   config:
     # Kafka's default, on which clients may rely.
@@ -27,4 +28,9 @@ spec:
     shop.orders: {partitions: 3, config: {retention.ms: 3600000}}
     shop.payments: {partitions: 3, config: {retention.ms: 3600000}}
     shop.returns: {partitions: 2}
-# Not in here: variable KAFKA_JMX_PORT.
+# Replaced by this file: StatefulSet queue, Service queue.
+# Variables that are not carried over: KAFKA_JMX_PORT.
+# Not in here: Job topics, Deployment init-kafka.
+# Settings that the plugin generates anew: advertised.listeners, controller.listener.names,
+# controller.quorum.voters, inter.broker.listener.name, listener.security.protocol.map, listeners,
+# node.id, process.roles.

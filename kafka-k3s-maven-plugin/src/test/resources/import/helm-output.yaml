@@ -16,3 +16,20 @@ spec:
   config:
     # Kafka's default, on which clients may rely.
     auto.create.topics.enable: true
+  # The new cluster has no Service for test-kafka-lite-headless:9094, test-kafka-lite-headless:9092.
+  # Point clients to test-kafka-lite-bootstrap:9092.
+# Replaced by this file: StatefulSet test-kafka-lite, Service test-kafka-lite, Service
+# test-kafka-lite-headless, PodDisruptionBudget test-kafka-lite, NetworkPolicy test-kafka-lite,
+# ConfigMap test-kafka-lite-configuration, ConfigMap test-kafka-lite-scripts, ServiceAccount
+# test-kafka-lite.
+# Not carried over from StatefulSet test-kafka-lite: affinity.podAntiAffinity, securityContext,
+# serviceAccountName, enableServiceLinks, initContainers[kafka-init], containers[kafka].command,
+# containers[kafka].args, containers[kafka].livenessProbe, containers[kafka].readinessProbe,
+# volumes[config].
+# Not carried over from PodDisruptionBudget test-kafka-lite: maxUnavailable.
+# Not carried over from NetworkPolicy test-kafka-lite: policyTypes, egress, ingress.
+# Not carried over from ConfigMap test-kafka-lite-scripts: data.init.sh.
+# Not carried over from ServiceAccount test-kafka-lite: automountServiceAccountToken.
+# Settings that the plugin generates anew: advertised.listeners, controller.listener.names,
+# controller.quorum.voters, inter.broker.listener.name, listener.security.protocol.map, listeners,
+# log.dirs, node.id, process.roles.

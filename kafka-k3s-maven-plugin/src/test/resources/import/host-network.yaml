@@ -22,4 +22,7 @@ spec:
     log.retention.bytes: 1073741824
   # Only pods can connect to the external listener PLAINTEXT. Add tls, authentication and expose,
   # with the host that its clients connect to.
-# Not in here: nodeName, hostNetwork.
+# Replaced by this file: Deployment broker.
+# Not carried over from Deployment broker: strategy, nodeName, hostNetwork, volumes[d].
+# Settings that the plugin generates anew: advertised.listeners, controller.listener.names,
+# controller.quorum.voters, listeners, log.dirs, node.id, process.roles.

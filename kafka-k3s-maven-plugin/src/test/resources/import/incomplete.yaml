@@ -25,4 +25,10 @@ spec:
     # compiler and cannot be set here)
   # It is unknown how clients authenticated: here every client may do everything. To prevent it,
   # write tls, authentication and users.
-# Not in here: container exporter, variable KAFKA_GC_LOG_OPTS, variable TZ, Secret here.
+# Replaced by this file: StatefulSet events.
+# Not carried over from StatefulSet events: containers[exporter], volumes[keys],
+# volumes[events-claim0].
+# Variables that are not carried over: KAFKA_GC_LOG_OPTS, TZ.
+# Not in here: Secret here.
+# Settings that the plugin generates anew: listener.name.client.plain.sasl.jaas.config,
+# ssl.keystore.location, ssl.keystore.password.

@@ -13,3 +13,7 @@ spec:
     # Kafka's default, on which clients may rely.
     auto.create.topics.enable: true
   topics: {measurements: {partitions: 6}}
+# Replaced by this file: StatefulSet kafka, Service kafka.
+# Not in here: Job topics.
+# Settings that the plugin generates anew: advertised.listeners, controller.listener.names,
+# controller.quorum.voters, listeners, log.dirs, node.id, process.roles.

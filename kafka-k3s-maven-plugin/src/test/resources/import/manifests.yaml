@@ -12,4 +12,11 @@ spec:
   nodePools:
     kafka: {replicas: 3, firstNodeId: 1, storage: {size: 10Gi}}
   config: {num.partitions: 3}
+# Replaced by this file: Namespace kafka, StatefulSet kafka, Service kafka, ConfigMap kafka-config.
+# Not carried over from StatefulSet kafka: affinity.podAntiAffinity,
+# initContainers[copy-kafka-secrets], containers[kafka].readinessProbe,
+# containers[kafka].livenessProbe, volumes[kafka-secrets-data], volumes[kafka-secrets].
 # Not in here: Secret kafka-secrets.
+# Settings that the plugin generates anew: advertised.listeners, broker.id,
+# controller.listener.names, controller.quorum.voters, inter.broker.listener.name, listeners,
+# log.dirs.

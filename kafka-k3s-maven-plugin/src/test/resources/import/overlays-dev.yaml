@@ -18,3 +18,10 @@ spec:
   config:
     # Kafka's default, on which clients may rely.
     auto.create.topics.enable: true
+# Replaced by this file: StatefulSet broker-dev, Service broker-dev, ConfigMap
+# kafka-env-dev-7m47d92b8d.
+# Not carried over from StatefulSet broker-dev: containers[kafka].command,
+# volumeClaimTemplates[data].
+# Files with content that was not imported: overlays/prod/budget.yaml.
+# Settings that the plugin generates anew: controller.listener.names, listeners, node.id,
+# process.roles.

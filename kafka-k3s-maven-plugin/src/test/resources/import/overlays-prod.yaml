@@ -18,3 +18,9 @@ spec:
   config:
     # Kafka's default, on which clients may rely.
     auto.create.topics.enable: true
+# Replaced by this file: StatefulSet broker, Service broker, PodDisruptionBudget broker, ConfigMap
+# kafka-env-d4t87425dc.
+# Not carried over from StatefulSet broker: containers[kafka].command, volumeClaimTemplates[data].
+# Not carried over from PodDisruptionBudget broker: maxUnavailable.
+# Settings that the plugin generates anew: controller.listener.names, listeners, node.id,
+# process.roles.

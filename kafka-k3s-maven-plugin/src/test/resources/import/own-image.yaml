@@ -9,7 +9,8 @@ metadata: {name: kafka, namespace: data}
 # writes, own-image/configmap.yaml:31:5 (KK1015).
 spec:
   # Instead of the image registry.internal/team/kafka-kraft:1.4.2: it is not apache/kafka or
-  # confluentinc/cp-kafka.
+  # confluentinc/cp-kafka. Its tag names no supported release, so 3.9.2 may differ from the old one
+  # (KK0005).
   version: 3.9.2
   clusterId: bXktY2x1c3Rlci0xMjM0NQ
   nodePools:
@@ -19,3 +20,11 @@ spec:
     auto.create.topics.enable: true
   # It is unknown how clients authenticated: here every client may do everything. To prevent it,
   # write tls, authentication and users.
+  # The new cluster has no Service for kafka-svc:9092, kafka-svc:9093. Point clients to
+  # kafka-bootstrap:9092.
+# Replaced by this file: StatefulSet kafka, Service kafka-svc, ConfigMap kafka-entrypoint.
+# Not carried over from StatefulSet kafka: containers[kafka].command.
+# Not carried over from Service kafka-svc: type, ports[kafka-port].nodePort,
+# ports[controller-port].nodePort.
+# Not carried over from ConfigMap kafka-entrypoint: data.entrypoint.sh.
+# Variables that are not carried over: REPLICAS, SERVICE, NAMESPACE, SHARE_DIR.

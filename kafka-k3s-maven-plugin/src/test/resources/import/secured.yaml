@@ -14,6 +14,7 @@ spec:
       resources: {requests: {memory: 6Gi}, limits: {memory: 6Gi}}
   # The clients of CLIENT used SASL_SSL with PLAIN; here they need SASL_SSL with SCRAM-SHA-512.
   # The clients of OUTSIDE used SASL_SSL with PLAIN; here they need SASL_SSL with SCRAM-SHA-512.
+  # The new cluster has no Service for kafka-outside:9094. Point clients to kafka-bootstrap:9092.
   listeners:
     CLIENT: {port: 9092, for: clients}
     OUTSIDE: {port: 9097, for: clients, expose: {type: NodePort, host: kafka.lan, port: 31000}}
@@ -30,4 +31,15 @@ spec:
     # Left out: metrics.plugin.place (from a Secret)
   # NetworkPolicy clients is not carried over: clients of every namespace can connect. Restrict them
   # with networkPolicy.clients.
-# Not in here: container exporter, variable KAFKA_OPTS, Secret kafka-config.
+# Replaced by this file: StatefulSet kafka, Service kafka, Service kafka-outside, NetworkPolicy
+# clients.
+# Not carried over from StatefulSet kafka: containers[exporter], containers[kafka].command,
+# volumes[config].
+# Not carried over from NetworkPolicy clients: ingress.
+# Variables that are not carried over: KAFKA_OPTS.
+# Not in here: Secret kafka-config.
+# Settings that the plugin generates anew: advertised.listeners, controller.listener.names,
+# controller.quorum.voters, inter.broker.listener.name, listener.name.client.plain.sasl.jaas.config,
+# listener.security.protocol.map, listeners, log.dirs, node.id, process.roles,
+# sasl.enabled.mechanisms, sasl.mechanism.inter.broker.protocol, ssl.key.password,
+# ssl.keystore.location, ssl.keystore.password.

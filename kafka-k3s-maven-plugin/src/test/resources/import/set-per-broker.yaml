@@ -14,3 +14,12 @@ spec:
   config:
     # Kafka's default, on which clients may rely.
     auto.create.topics.enable: true
+  # The new cluster has no Service for kafka1:9092, kafka2:9092, kafka3:9092. Point clients to
+  # kafka-bootstrap:9092.
+# Replaced by this file: StatefulSet kafka1, StatefulSet kafka2, StatefulSet kafka3, Service kafka1,
+# ConfigMap kafka-env, ConfigMap kafka-common, Service kafka2, Service kafka3.
+# Not carried over from StatefulSet kafka1: metadata.labels.cluster.
+# Not carried over from StatefulSet kafka2: metadata.labels.cluster.
+# Not carried over from StatefulSet kafka3: metadata.labels.cluster.
+# Settings that the plugin generates anew: advertised.listeners, controller.listener.names,
+# controller.quorum.voters, listener.security.protocol.map, listeners, node.id, process.roles.

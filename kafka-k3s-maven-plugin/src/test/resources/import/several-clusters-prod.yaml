@@ -12,3 +12,11 @@ spec:
   config:
     # Kafka's default, on which clients may rely.
     auto.create.topics.enable: true
+  # The new cluster has no Service for brokers:9092. Point clients to kafka-bootstrap:9092.
+# Replaced by this file: StatefulSet kafka, Service brokers, PodDisruptionBudget kafka.
+# Not carried over from StatefulSet kafka: containers[kafka].command, containers[kafka].args.
+# Not carried over from PodDisruptionBudget kafka: maxUnavailable.
+# Not in here: StatefulSet kafka in dev, Service kafka in dev, StatefulSet kafka in stage, Service
+# brokers in stage, PodDisruptionBudget kafka in stage.
+# Settings that the plugin generates anew: advertised.listeners, controller.listener.names,
+# controller.quorum.voters, listeners, log.dirs, node.id, process.roles.

@@ -9,3 +9,6 @@ spec:
   # The manifests have no KafkaNodePool of this cluster: correct the replicas and the storage.
   nodePools:
     bus: {replicas: 1, storage: {size: 5Gi}}
+  # The new cluster has no Service for bus-kafka-bootstrap:9092. Point clients to
+  # bus-bootstrap:9092.
+# Replaced by this file: Kafka bus.

@@ -18,3 +18,6 @@ spec:
   config:
     # Kafka's default, on which clients may rely.
     auto.create.topics.enable: true
+  # The new cluster has no Service for kafka-kafka-bootstrap:9092. Point clients to
+  # kafka-bootstrap:9092.
+# Replaced by this file: Kafka kafka, KafkaNodePool dual-role.

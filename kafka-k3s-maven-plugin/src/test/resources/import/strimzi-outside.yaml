@@ -27,6 +27,8 @@ spec:
   # clients connect to.
   # Left out: open, port 9098. It had no authentication, so ACLs restricted its clients; with
   # authentication: none they could do everything.
+  # The new cluster has no Service for shop-kafka-bootstrap:9092. Point clients to
+  # shop-bootstrap:9094 or shop-bootstrap:9095 or shop-bootstrap:9096 or shop-bootstrap:9097.
   listeners:
     NODES: {port: 9094, for: clients}
     CLOUD: {port: 9095, for: clients}
@@ -42,3 +44,4 @@ spec:
   config:
     # Kafka's default, on which clients may rely.
     auto.create.topics.enable: true
+# Replaced by this file: Kafka shop, KafkaNodePool mixed, KafkaUser till.

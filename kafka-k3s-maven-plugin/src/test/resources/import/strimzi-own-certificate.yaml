@@ -4,13 +4,14 @@
 apiVersion: kafka-k3s/v1
 kind: KafkaCluster
 metadata: {name: shop, namespace: shop}
-# Not carried over from Kafka shop: kafka.listeners[tills].configuration.brokerCertChainAndKey.
 spec:
   version: 4.3.1
   # To reuse the old disks instead (docs/taking-over-disks.md), write clusterId and bootstrap:
   # false, and here runAsUser: 1001 and storage.logDir: kafka-log<id>.
   nodePools:
     mixed: {replicas: 1, storage: {size: 20Gi}}
+  # The new cluster has no Service for shop-kafka-bootstrap:9093. Point clients to
+  # shop-bootstrap:9093.
   listeners:
     TLS: {port: 9093, for: clients}
     PHONES:
@@ -27,3 +28,5 @@ spec:
   config:
     # Kafka's default, on which clients may rely.
     auto.create.topics.enable: true
+# Replaced by this file: Kafka shop, KafkaNodePool mixed.
+# Not carried over from Kafka shop: kafka.listeners[tills].configuration.brokerCertChainAndKey.

@@ -4,14 +4,11 @@
 apiVersion: kafka-k3s/v1
 kind: KafkaCluster
 metadata: {name: bus, namespace: bus}
-# Not carried over from Kafka bus: kafka.listeners[web].authentication,
-# kafka.listeners[web].configuration.class, kafka.rack.
 spec:
   version: 4.0.0
   metadataVersion: 3.9-IV0
   clusterId: 8nTq4mJZQ1yS5G1kxwH0aA
   bootstrap: false
-  # Not carried over from KafkaNodePool dual: storage.deleteClaim.
   nodePools:
     dual:
       replicas: 3
@@ -23,6 +20,8 @@ spec:
   # The clients of web used SASL_SSL with OAUTHBEARER; here they need SASL_SSL with SCRAM-SHA-512.
   # Left out: plain, port 9092. It had no authentication, so ACLs restricted its clients; with
   # authentication: none they could do everything.
+  # The new cluster has no Service for bus-kafka-bootstrap:9092, bus-kafka-bootstrap:9093. Point
+  # clients to bus-bootstrap:9093.
   listeners:
     TLS: {port: 9093, for: clients}
     EXTERNAL: {port: 9097, for: clients, expose: {type: NodePort, host: 192.168.49.2, port: 30010}}
@@ -41,10 +40,15 @@ spec:
         - {operations: [read], resource: group, name: analyst, host: 10.20.0.7}
       groups: []
     meter: {writes: [events], reads: [events]}
-    # Not carried over from KafkaUser gateway: authentication.
     gateway: {writes: [events]}
   topics:
     hr-salaries: {}
     # Left out: message.format.version: 3.0 (KK3103: message.format.version was removed in Kafka
     # 4.0.0)
     Audit_Log: {}
+# Replaced by this file: Kafka bus, KafkaNodePool dual, KafkaUser analyst, KafkaUser meter,
+# KafkaUser gateway, KafkaTopic hr-salaries, KafkaTopic audit-log.
+# Not carried over from Kafka bus: kafka.listeners[web].authentication,
+# kafka.listeners[web].configuration.class, kafka.rack.
+# Not carried over from KafkaNodePool dual: storage.deleteClaim.
+# Not carried over from KafkaUser gateway: authentication.

@@ -15,10 +15,7 @@ spec:
   # No listener had authentication, so no client could connect as one of the users. Here they
   # connect by SASL_SSL with SCRAM-SHA-512. Passwords are not copied.
   authentication: scram-sha-512
-  users:
-    ledger: {writes: [invoices]}
-    # Not carried over from KafkaUser mailer: authentication.
-    mailer: {reads: [invoices]}
+  users: {ledger: {writes: [invoices]}, mailer: {reads: [invoices]}}
   config:
     # Kafka's default, on which clients may rely.
     auto.create.topics.enable: true
@@ -26,3 +23,7 @@ spec:
   # authentication: none they could do everything.
   # Left out: tls, port 9094. It had no authentication, so ACLs restricted its clients; with
   # authentication: none they could do everything.
+  # The new cluster has no Service for billing-kafka-bootstrap:9092, billing-kafka-bootstrap:9094.
+  # Point clients to billing-bootstrap:9095.
+# Replaced by this file: Kafka billing, KafkaNodePool nodes, KafkaUser ledger, KafkaUser mailer.
+# Not carried over from KafkaUser mailer: authentication.

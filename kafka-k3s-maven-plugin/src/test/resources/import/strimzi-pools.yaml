@@ -28,6 +28,8 @@ spec:
       priorityClassName: data
   # Only pods can connect to the external listener external, nodeport. Add expose, with the host
   # that its clients connect to.
+  # The new cluster has no Service for orders-kafka-bootstrap:9093. Point clients to
+  # orders-bootstrap:9093 or orders-bootstrap:9094.
   listeners:
     TLS: {port: 9093, for: clients}
     EXTERNAL: {port: 9094, for: clients}
@@ -54,3 +56,6 @@ spec:
         cleanup.policy: compact
         # Left out: min.insync.replicas: 3 (KK3501: "orders.placed" has 3 replicas and
         # min.insync.replicas=3: any restart of a broker blocks writes with acks=all)
+# Replaced by this file: Kafka orders, KafkaNodePool controller, KafkaNodePool broker, KafkaUser
+# shop, KafkaTopic orders-placed.
+# Not carried over from Kafka orders: kafkaExporter.

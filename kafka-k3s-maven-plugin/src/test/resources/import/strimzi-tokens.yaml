@@ -4,8 +4,6 @@
 apiVersion: kafka-k3s/v1
 kind: KafkaCluster
 metadata: {name: shop, namespace: shop}
-# Not carried over from Kafka shop:
-# kafka.listeners[sso].authentication.maxSecondsWithoutReauthentication.
 spec:
   version: 4.1.1
   oauth:
@@ -20,6 +18,9 @@ spec:
   # SCRAM-SHA-512 or OAUTHBEARER.
   # The clients of tls used SSL with a certificate; here they need SASL_SSL with SCRAM-SHA-512 or
   # OAUTHBEARER.
+  # The new cluster has no Service for shop-kafka-bootstrap:9092, shop-kafka-bootstrap:9093,
+  # shop-kafka-bootstrap:9097. Point clients to shop-bootstrap:9092 or shop-bootstrap:9093 or
+  # shop-bootstrap:9097.
   listeners:
     PLAIN: {port: 9092, for: clients}
     TLS: {port: 9093, for: clients}
@@ -31,3 +32,6 @@ spec:
   config:
     # Kafka's default, on which clients may rely.
     auto.create.topics.enable: true
+# Replaced by this file: Kafka shop, KafkaNodePool dual.
+# Not carried over from Kafka shop:
+# kafka.listeners[sso].authentication.maxSecondsWithoutReauthentication.

@@ -17,3 +17,6 @@ spec:
   config:
     # Kafka's default, on which clients may rely.
     auto.create.topics.enable: true
+  # The new cluster has no Service for store-kafka-bootstrap:9092. Point clients to
+  # store-bootstrap:9092.
+# Replaced by this file: Kafka store, KafkaNodePool mixed.

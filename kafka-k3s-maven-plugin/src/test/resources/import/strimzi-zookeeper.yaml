@@ -16,3 +16,7 @@ spec:
     auto.create.topics.enable: true
     # Left out: inter.broker.protocol.version: 3.7 (KK3010: inter.broker.protocol.version is for
     # clusters with ZooKeeper and has no effect in a KRaft cluster)
+  # The new cluster has no Service for my-cluster-kafka-bootstrap:9092. Point clients to
+  # my-cluster-bootstrap:9092.
+# Replaced by this file: Kafka my-cluster.
+# Not carried over from Kafka my-cluster: zookeeper.

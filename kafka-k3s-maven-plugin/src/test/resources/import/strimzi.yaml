@@ -11,6 +11,9 @@ spec:
   # false, and here runAsUser: 1001 and storage.logDir: kafka-log<id>.
   nodePools:
     dual-role: {replicas: 3, storage: {size: 100Gi}}
+  # The new cluster has no Service for my-cluster-kafka-bootstrap:9092,
+  # my-cluster-kafka-bootstrap:9093. Point clients to my-cluster-bootstrap:9093 or
+  # my-cluster-bootstrap:9092.
   listeners: {PLAIN: {port: 9092, for: clients, tls: false}, TLS: {port: 9093, for: clients}}
   # Keys are not copied: mvn kafka-k3s:secrets makes this Secret.
   tls: {secret: my-cluster-tls}
@@ -19,4 +22,5 @@ spec:
     auto.create.topics.enable: true
   topics:
     orders: {partitions: 12, replicationFactor: 3, config: {retention.ms: 7200000}}
+# Replaced by this file: Kafka my-cluster, KafkaNodePool dual-role, KafkaTopic orders.
 # Not in here: NetworkPolicy clients-of-kafka, Service kafka-outside.

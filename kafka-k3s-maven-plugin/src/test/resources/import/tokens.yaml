@@ -21,3 +21,15 @@ spec:
     # Kafka's default, on which clients may rely.
     auto.create.topics.enable: true
     sasl.oauthbearer.clock.skew.seconds: 10
+# Replaced by this file: StatefulSet kafka, ConfigMap kafka-config.
+# Not carried over from StatefulSet kafka: containers[kafka].command, containers[kafka].args,
+# volumes[tls].
+# Variables that are not carried over: KAFKA_OPTS.
+# Settings that the plugin generates anew: advertised.listeners, authorizer.class.name,
+# controller.listener.names, controller.quorum.voters, inter.broker.listener.name,
+# listener.name.sso.oauthbearer.sasl.jaas.config,
+# listener.name.sso.oauthbearer.sasl.server.callback.handler.class,
+# listener.name.sso.sasl.enabled.mechanisms, listener.name.sso.ssl.keystore.location,
+# listener.name.sso.ssl.keystore.type, listener.security.protocol.map, listeners, log.dirs, node.id,
+# process.roles, sasl.oauthbearer.expected.audience, sasl.oauthbearer.jwks.endpoint.url,
+# super.users.

@@ -45,3 +45,11 @@ spec:
     auto.create.topics.enable: true
     # Left out: broker.rack (only the running pod knows its value)
   topics: {orders: {partitions: 6}}
+# Replaced by this file: StatefulSet hub.
+# Not in here: ConfigMap setup, Job setup, StatefulSet events in scram, ConfigMap broker in scram,
+# Secret login in file, StatefulSet events in file, Pod kafka in script, StatefulSet events in
+# bitnami.
+# Settings that the plugin generates anew: advertised.listeners, authorizer.class.name,
+# controller.listener.names, controller.quorum.voters, inter.broker.listener.name,
+# listener.security.protocol.map, listeners, node.id, process.roles, sasl.enabled.mechanisms,
+# super.users.

@@ -32,4 +32,13 @@ spec:
   config:
     # Kafka's default, on which clients may rely.
     auto.create.topics.enable: true
-# Not in here: Secret login.
+# Replaced by this file: StatefulSet events.
+# Not carried over from StatefulSet events: volumes[login].
+# Variables that are not carried over: KAFKA_OPTS.
+# Not in here: StatefulSet hub in calls, ConfigMap setup in calls, Job setup in calls, StatefulSet
+# events in scram, ConfigMap broker in scram, Secret login, Pod kafka in script, StatefulSet events
+# in bitnami.
+# Settings that the plugin generates anew: advertised.listeners, authorizer.class.name,
+# controller.listener.names, controller.quorum.voters, inter.broker.listener.name,
+# listener.security.protocol.map, listeners, node.id, process.roles, sasl.enabled.mechanisms,
+# super.users.

@@ -30,3 +30,12 @@ spec:
   config:
     # Kafka's default, on which clients may rely.
     auto.create.topics.enable: true
+# Replaced by this file: Pod kafka.
+# Not carried over from Pod kafka: containers[kafka].command.
+# Variables that are not carried over: ADMIN, PASSWORD, KAFKA_OPTS.
+# Not in here: StatefulSet hub in calls, ConfigMap setup in calls, Job setup in calls, StatefulSet
+# events in scram, ConfigMap broker in scram, Secret login in file, StatefulSet events in file,
+# StatefulSet events in bitnami.
+# Settings that the plugin generates anew: advertised.listeners, controller.listener.names,
+# controller.quorum.voters, inter.broker.listener.name, listener.security.protocol.map, listeners,
+# node.id, process.roles, sasl.enabled.mechanisms.

@@ -16,10 +16,16 @@ spec:
       storage: {size: 10Gi}
       resources: {requests: {memory: 2Gi}, limits: {memory: 2Gi}}
       terminationGracePeriodSeconds: 300
+  # The new cluster has no Service for kafka-hs:9093. Point clients to kafka-bootstrap:9093.
   listeners: {PLAINTEXT: {port: 9093, for: clients}, CONTROLLER: {port: 9097, for: controllers}}
   config:
     # Kafka's default, on which clients may rely.
     auto.create.topics.enable: true
     # Left out: zookeeper.connect: zk-cs:2181 (KK3010: zookeeper.connect is for clusters with
     # ZooKeeper and has no effect in a KRaft cluster)
-# Not in here: Service zk-hs, Service zk-cs, StatefulSet zk.
+# Replaced by this file: StatefulSet kafka, Service kafka-hs, PodDisruptionBudget kafka-pdb.
+# Not carried over from StatefulSet kafka: containers[k8skafka].command,
+# containers[k8skafka].readinessProbe.
+# Not carried over from PodDisruptionBudget kafka-pdb: minAvailable.
+# Not in here: Service zk-hs, Service zk-cs, PodDisruptionBudget zk-pdb, StatefulSet zk.
+# Settings that the plugin generates anew: advertised.listeners, broker.id.

@@ -16,8 +16,8 @@ import io.github.kafkak3s.manifests.files.ManifestSet;
 import io.github.kafkak3s.manifests.files.Manifests;
 import io.github.kafkak3s.operations.importer.ClusterImport;
 import io.github.kafkak3s.operations.importer.ForeignCluster;
+import io.github.kafkak3s.operations.importer.SourceTree;
 import java.nio.file.Path;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Function;
@@ -60,22 +60,21 @@ final class ImportTask {
    * The result of reading manifests.
    *
    * @param clusters the Kafka clusters, in order
-   * @param faults the findings about unreadable input
+   * @param errors the findings about unreadable input
    */
   record ReadResult(List<ForeignCluster> clusters, List<Finding> errors) {}
 
   /** Reads the manifests at or below a directory. */
   ReadResult read(Path manifests) {
     Findings faults = new Findings();
-    List<ForeignCluster> clusters = new ArrayList<>();
-    for (ManifestSet set : Manifests.read(manifests, paths.name(manifests), faults)) {
-      for (ForeignCluster cluster :
-          ClusterImport.clusters(ManifestModel.of(set, LintContext.NONE, catalogues))) {
-        // Overlays share the resource of their base, so identify them by directory.
-        clusters.add(
-            set.kustomizations().isEmpty() ? cluster : cluster.withLocation(set.directory()));
-      }
-    }
+    List<ManifestSet> directories = Manifests.read(manifests, paths.name(manifests), faults);
+    List<String> unreadable = faults.sorted().stream()
+        .map(
+            fault -> "Could not be read: " + fault.place() + " (" + fault.rule().id() + ").")
+        .toList();
+    List<ForeignCluster> clusters = SourceTree.clusters(directories, catalogues).stream()
+        .map(cluster -> cluster.withClosingRemarks(unreadable))
+        .toList();
     return new ReadResult(clusters, faults.sorted());
   }
 

@@ -23,6 +23,10 @@ public record ReleaseReader(KafkaRelease release, boolean isKnown) {
   private static final Pattern VERSION =
       Pattern.compile("v?(?:2[.]1[23]-)?+([0-9.]*?)[.]?(?![0-9.])");
 
+  /** Matches a Kafka version after the word kafka, as in Strimzi's {@code 0.41.0-kafka-3.7.0}. */
+  private static final Pattern NAMED_VERSION =
+      Pattern.compile("(?i)kafka[-_]?v?(?:2[.]1[123]-)?+([0-9]+(?:[.][0-9]+){1,2})");
+
   /**
    * Parses image tags such as {@code 4.1.0}, {@code 3.9.0-debian-12-r1} and {@code 2.13-3.9.0}.
    * Confluent versions are mapped to Kafka versions (7.x is 3.x), and {@code latest} is the newest
@@ -113,6 +117,10 @@ public record ReleaseReader(KafkaRelease release, boolean isKnown) {
    * {@code 2.13-3.9.0}.
    */
   private static String version(String tag) {
+    Matcher named = NAMED_VERSION.matcher(tag);
+    if (named.find()) {
+      return named.group(1);
+    }
     Matcher version = VERSION.matcher(tag);
     return version.lookingAt() ? version.group(1) : "";
   }

@@ -46,6 +46,8 @@ public record BrokerDetector(
 
   private static final Pattern NOT_LETTERS = Pattern.compile("[^a-z]+");
 
+  private static final String BITNAMI_PREFIX = "KAFKA_CFG_";
+
   private static final Pattern BITNAMI = Pattern.compile("/bitnami|(/opt)?/bitnami/kafka(/.*)?");
 
   /** The volume types that are deleted with the pod or do not hold data. */
@@ -67,24 +69,26 @@ public record BrokerDetector(
 
   /**
    * Returns the image family whose entrypoint a container uses. Bitnami's image is republished
-   * under many names, so it is recognized by its mount paths and variables, unless the container
-   * also sets variables of other images.
+   * under many names, so it is recognized by its variables, together with its mount paths or an
+   * explicit log directory. The container must not also set variables of other images.
    */
   static KafkaImage imageFamily(Container container, Environment environment) {
     KafkaImage named = container.image().kafka();
-    if (named.isKnown()
-        || container.mounts().stream()
-            .noneMatch(mount -> BITNAMI.matcher(mount.path()).matches())) {
+    if (named.isKnown()) {
       return named;
     }
     List<String> names = environment.all().stream().map(Variable::name).toList();
+    List<String> own = names.stream().filter(KafkaImage.BITNAMI::isOwnVariable).toList();
+    boolean hasMount = container.mounts().stream()
+        .anyMatch(mount -> BITNAMI.matcher(mount.path()).matches());
+    // Custom images borrow the prefix, but not the variables that control Bitnami's scripts.
+    boolean hasOwnLogDirs = own.contains(BITNAMI_PREFIX + "LOG_DIRS")
+        && own.stream().anyMatch(name -> !name.startsWith(BITNAMI_PREFIX));
     boolean hasOthers = names.stream()
         .filter(
             name -> name.startsWith("KAFKA_") && KafkaImage.BITNAMI.option(name).isEmpty())
         .anyMatch(name -> NODE_VARIABLES.contains(name.substring("KAFKA_".length())));
-    return !hasOthers && names.stream().anyMatch(KafkaImage.BITNAMI::isOwnVariable)
-        ? KafkaImage.BITNAMI
-        : named;
+    return (hasMount || hasOwnLogDirs) && !own.isEmpty() && !hasOthers ? KafkaImage.BITNAMI : named;
   }
 
   /**

@@ -9,6 +9,7 @@ import io.github.kafkak3s.core.yaml.JsonPointer;
 import io.github.kafkak3s.manifests.ManifestModel;
 import io.github.kafkak3s.manifests.nodes.KafkaNode;
 import io.github.kafkak3s.manifests.nodes.NodeOption;
+import io.github.kafkak3s.manifests.objects.Service;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
@@ -17,6 +18,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.TreeSet;
 import java.util.function.Function;
 import java.util.function.Predicate;
 import java.util.regex.Pattern;
@@ -68,13 +70,6 @@ public final class ClusterImport {
     this.compiler = compiler;
   }
 
-  /** Returns the Kafka clusters in a bundle: workloads first, then Strimzi resources. */
-  public static List<ForeignCluster> clusters(ManifestModel bundle) {
-    List<ForeignCluster> clusters = new ArrayList<>(WorkloadClusters.read(bundle));
-    clusters.addAll(StrimziClusters.read(bundle.set()));
-    return List.copyOf(clusters);
-  }
-
   /**
    * Returns the kafka.yaml content for a cluster.
    *
@@ -89,15 +84,53 @@ public final class ClusterImport {
         draft.put(Math.min(pods, MAX_TRIED_REPLICAS), path);
       }
     }
-    removeRejected(draft);
-    KafkaYamlDraft shortest = removeDefaults(draft);
+    Set<String> replacedOptions = new TreeSet<>();
+    cluster.nodes().forEach(node -> replacedOptions.addAll(node.replacedOptions()));
+    removeRejected(draft, replacedOptions);
+    if (!replacedOptions.isEmpty()) {
+      draft.remark(
+          "Settings that the plugin generates anew: " + String.join(", ", replacedOptions) + ".",
+          SourceInventory.END);
+    }
+    Optional<ManifestModel> compiled = compiler.apply(draft.text());
+    remarkEndingAddresses(cluster, compiled.map(ManifestModel::services).orElse(List.of()), draft);
+    KafkaYamlDraft shortest =
+        compiled.map(whole -> removeDefaults(draft, whole)).orElse(draft);
     replicas.forEach((path, pods) -> shortest.put(pods, path));
     header.forEach(line -> shortest.remark(line, List.of()));
     return shortest.text();
   }
 
-  /** Repeatedly removes optional values that cause errors, until no such value remains. */
-  private void removeRejected(KafkaYamlDraft draft) {
+  /** Adds a comment about the old client addresses that no generated Service has. */
+  private static void remarkEndingAddresses(
+      ForeignCluster cluster, List<Service> generated, KafkaYamlDraft draft) {
+    Set<String> ending = new LinkedHashSet<>(cluster.addresses());
+    List<String> bootstrap = new ArrayList<>();
+    for (Service service : generated) {
+      for (Service.Port port : service.ports()) {
+        String address = service.name() + ":" + port.port();
+        ending.remove(address);
+        if (service.name().equals(cluster.name() + "-bootstrap")) {
+          bootstrap.add(address);
+        }
+      }
+    }
+    if (!ending.isEmpty()) {
+      draft.remark(
+          "The new cluster has no Service for " + String.join(", ", ending) + "."
+              + (bootstrap.isEmpty()
+                  ? ""
+                  : " Point clients to " + String.join(" or ", bootstrap) + "."),
+          List.of(KafkaYamlComposer.SPEC, "listeners"));
+    }
+  }
+
+  /**
+   * Repeatedly removes optional values that cause errors, until no such value remains.
+   *
+   * @param replacedOptions receives the removed settings that the compiler generates itself
+   */
+  private void removeRejected(KafkaYamlDraft draft, Set<String> replacedOptions) {
     for (int round = 0; round < MAX_ROUNDS; round++) {
       Map<List<String>, Finding> refused = new LinkedHashMap<>();
       for (Finding finding : check.apply(draft.text())) {
@@ -110,7 +143,7 @@ public final class ClusterImport {
       if (refused.isEmpty()) {
         return;
       }
-      refused.forEach((path, finding) -> replaceWithComment(path, finding, draft));
+      refused.forEach((path, finding) -> replaceWithComment(path, finding, draft, replacedOptions));
     }
   }
 
@@ -119,7 +152,8 @@ public final class ClusterImport {
     return other.rule().equals(InputRules.PLAIN_SECRET) ? other : one;
   }
 
-  private static void replaceWithComment(List<String> path, Finding finding, KafkaYamlDraft draft) {
+  private static void replaceWithComment(
+      List<String> path, Finding finding, KafkaYamlDraft draft, Set<String> replacedOptions) {
     String name = path.get(path.size() - 1);
     Object value = draft.at(path);
     draft.remove(path);
@@ -128,6 +162,7 @@ public final class ClusterImport {
     boolean isReplaced =
         finding.rule().equals(InputRules.OWNED_OPTION) && (!name.matches(SECURITY) || isInOAuth);
     if (isReplaced || name.matches(TRANSLATED)) {
+      replacedOptions.add(name);
       return;
     }
     boolean isShown =
@@ -149,14 +184,13 @@ public final class ClusterImport {
   }
 
   /** Returns a draft without the values whose removal does not change the compiled cluster. */
-  private KafkaYamlDraft removeDefaults(KafkaYamlDraft draft) {
+  private KafkaYamlDraft removeDefaults(KafkaYamlDraft draft, ManifestModel whole) {
     KafkaYamlDraft shortest = draft;
-    Optional<ManifestModel> whole = compiler.apply(draft.text());
     for (List<String> path : draft.leaves()) {
       if (path.get(0).equals(KafkaYamlComposer.SPEC) && !DECLARED.contains(path.get(1))) {
         KafkaYamlDraft shorter = shortest.without(path);
         Optional<ManifestModel> other = compiler.apply(shorter.text());
-        if (whole.isPresent() && other.isPresent() && isSame(whole.get(), other.get(), path)) {
+        if (other.isPresent() && isSame(whole, other.get(), path)) {
           shortest = shorter;
         }
       }

@@ -1,54 +1,75 @@
 package io.github.kafkak3s.operations.importer;
 
+import io.github.kafkak3s.core.yaml.CommentedYaml;
 import io.github.kafkak3s.manifests.ManifestModel;
 import io.github.kafkak3s.manifests.TopicCall;
 import io.github.kafkak3s.manifests.nodes.KafkaCluster;
 import io.github.kafkak3s.manifests.nodes.KafkaNode;
 import io.github.kafkak3s.manifests.objects.K8sObject;
-import java.util.ArrayList;
 import java.util.LinkedHashMap;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
+import java.util.Set;
+import java.util.function.BiConsumer;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
-/**
- * The topics that the manifests create through commands or an environment variable.
- *
- * @param declared the topics in kafka.yaml form, keyed by name
- * @param remarks comments about commands whose topic name could not be determined
- */
-record CreatedTopics(Map<String, Map<String, Object>> declared, List<String> remarks) {
-  private static final Pattern CONFIG =
-      Pattern.compile("--config[= ]+[\"']?([a-z.]{1,60})=([^\\s\"';)<]{1,200}+)(?!<)");
-
+/** Reads the topics that the manifests create through commands or an environment variable. */
+final class CreatedTopics {
   /**
    * The variable that wurstmeister/kafka and similar images use to create topics. It holds
    * comma-separated {@code name:partitions:replicas[:cleanup.policy]} entries.
    */
-  private static final String VARIABLE = "KAFKA_CREATE_TOPICS";
+  static final String VARIABLE = "KAFKA_CREATE_TOPICS";
 
-  static CreatedTopics read(ManifestModel bundle, KafkaCluster cluster) {
-    CreatedTopics topics = new CreatedTopics(new LinkedHashMap<>(), new ArrayList<>());
+  /** Matches an option of {@code kafka-topics} with its value, or an unresolved argument. */
+  private static final Pattern ARGUMENT =
+      Pattern.compile("(--[a-z-]++)(?:[= ]++(?!--)(\\S++))?|<unknown>");
+
+  private static final Pattern SETTING =
+      Pattern.compile("[\"']?([a-z0-9.]{1,60})=([^\"';)<$]{1,200}+)(?![<$]).*");
+
+  private static final Set<String> FLAGS = Set.of("--create", "--if-not-exists");
+
+  /** The options that select the cluster and the topic, and do not describe the topic. */
+  private static final Set<String> ADDRESSING =
+      Set.of("--bootstrap-server", "--zookeeper", "--command-config", "--topic");
+
+  private final Map<String, Map<String, Object>> topics = new LinkedHashMap<>();
+  private final BiConsumer<String, List<String>> remarks;
+
+  private CreatedTopics(BiConsumer<String, List<String>> remarks) {
+    this.remarks = remarks;
+  }
+
+  /** Returns the topics in kafka.yaml form, keyed by name. */
+  static Map<String, Map<String, Object>> read(
+      ManifestModel bundle, KafkaCluster cluster, BiConsumer<String, List<String>> remarks) {
+    CreatedTopics created = new CreatedTopics(remarks);
     boolean isOnly = bundle.clusters().size() == 1;
     for (TopicCall call : bundle.topicCalls()) {
       // With several clusters, assign each command to the cluster in the same namespace.
       if (isOnly || K8sObject.maybeSameNamespace(call.object().namespace(), cluster.namespace())) {
-        topics.add(call);
+        created.add(call);
       }
     }
     for (KafkaNode node : cluster.nodes()) {
-      for (String topic : node.environment().text(VARIABLE).orElse("").split("[,\\s]+")) {
-        topics.add(topic.split(":", -1));
+      for (String topic : node.environment().text(VARIABLE).orElse("").split("[,\\s]+", -1)) {
+        created.add(topic.split(":", 4));
       }
     }
-    return topics;
+    return created.topics;
   }
 
   private void add(String... fields) {
     Map<String, Object> topic = new LinkedHashMap<>();
     List<String> names = List.of("", "partitions", "replicationFactor");
-    for (int i = 1; i < fields.length && !fields[i].isEmpty(); i++) {
+    for (int i = 1; i < fields.length; i++) {
+      if (fields[i].isEmpty()) {
+        continue;
+      }
       if (i < names.size()) {
         topic.put(names.get(i), KafkaYamlComposer.typed(fields[i]));
       } else {
@@ -56,19 +77,33 @@ record CreatedTopics(Map<String, Map<String, Object>> declared, List<String> rem
       }
     }
     if (!fields[0].isEmpty()) {
-      declared.put(fields[0], topic);
+      declare(fields[0], topic);
     }
   }
 
   private void add(TopicCall call) {
     if (call.topic().isEmpty()) {
-      remarks.add("A script creates topics whose names are not known: " + call.place() + ".");
+      remarks.accept(
+          "A script creates topics whose names are not known: " + call.place() + ".",
+          List.of("spec"));
       return;
     }
     Map<String, Object> config = new LinkedHashMap<>();
-    Matcher matcher = CONFIG.matcher(call.text());
-    while (matcher.find()) {
-      config.put(matcher.group(1), KafkaYamlComposer.typed(matcher.group(2)));
+    Set<String> unknown = new LinkedHashSet<>();
+    Matcher argument = ARGUMENT.matcher(call.text());
+    argument.region(
+        Math.max(0, call.text().indexOf("kafka-topics")), call.text().length());
+    while (argument.find()) {
+      String option = Objects.toString(argument.group(1), "further arguments");
+      String value = Objects.toString(argument.group(2), "");
+      Matcher setting = SETTING.matcher(value);
+      if (option.equals("--config") && setting.matches()) {
+        config.put(setting.group(1), KafkaYamlComposer.typed(setting.group(2)));
+      } else if (FLAGS.contains(option) && value.contains("<unknown>")) {
+        unknown.add("further arguments");
+      } else if (!isCarriedOver(option, call)) {
+        unknown.add(option);
+      }
     }
     Map<String, Object> topic = new LinkedHashMap<>();
     call.partitions().ifPresent(partitions -> topic.put("partitions", partitions));
@@ -76,6 +111,30 @@ record CreatedTopics(Map<String, Map<String, Object>> declared, List<String> rem
     if (!config.isEmpty()) {
       topic.put("config", config);
     }
-    declared.put(call.topic().get(), topic);
+    declare(call.topic().get(), topic);
+    if (!unknown.isEmpty()) {
+      remarks.accept(
+          "Could not be evaluated, please compare: %s of the topic %s, %s."
+              .formatted(String.join(", ", unknown), call.topic().get(), call.place()),
+          List.of("spec", "topics", call.topic().get()));
+    }
+  }
+
+  private static boolean isCarriedOver(String option, TopicCall call) {
+    return switch (option) {
+      case "--partitions" -> call.partitions().isPresent();
+      case "--replication-factor" -> call.factor().isPresent();
+      default -> FLAGS.contains(option) || ADDRESSING.contains(option);
+    };
+  }
+
+  /** Declares a topic. As in Kafka, creating an existing topic again does not change it. */
+  private void declare(String name, Map<String, Object> topic) {
+    Map<String, Object> first = topics.putIfAbsent(name, topic);
+    if (first != null && !first.equals(topic)) {
+      remarks.accept(
+          "Left out: a second definition of %s, %s.".formatted(name, CommentedYaml.inline(topic)),
+          List.of("spec", "topics", name));
+    }
   }
 }

@@ -26,7 +26,7 @@ final class DeclaredUsers {
   /** The prefix of the {@code PlainLoginModule} options that define users. */
   private static final String USER = "user_";
 
-  private static final String CLIENT_USERS = "KAFKA_CLIENT_USERS";
+  static final String CLIENT_USERS = "KAFKA_CLIENT_USERS";
   private static final Pattern LISTENER = Pattern.compile("listener\\.name\\.([^.]+)\\.");
   private static final Pattern SCRAM =
       Pattern.compile("--add-scram[= ]+[\"']?SCRAM-SHA-[0-9]{3}=\\[name=\"?([^\",\\]]{1,200})");

@@ -62,6 +62,17 @@ final class ExposeFields {
         : Map.of();
   }
 
+  /**
+   * Returns whether {@code expose} gives a broker the given node port.
+   *
+   * @param id the node id, or -1 for the bootstrap Service
+   */
+  static boolean keepsNodePort(Map<String, Object> expose, int id, String nodePort) {
+    return "NodePort".equals(expose.get("type"))
+        && expose.get("port") instanceof Integer bootstrap
+        && nodePort.equals(Integer.toString(bootstrap + 1 + id));
+  }
+
   static Map<String, Object> of(String type, String host, int port) {
     Map<String, Object> fields = new LinkedHashMap<>();
     fields.put("type", type);

@@ -1,8 +1,10 @@
 package io.github.kafkak3s.operations.importer;
 
 import io.github.kafkak3s.core.kafka.SecurityProtocol;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.stream.Stream;
 
 /**
  * A Kafka cluster read from third-party manifests, either plain workloads or Strimzi resources.
@@ -13,6 +15,7 @@ import java.util.Map;
  * @param fields other {@code spec} fields for kafka.yaml, keyed by name
  * @param nodes the Kafka nodes; at least one
  * @param listeners the client listeners
+ * @param addresses the Service addresses that clients can use, as {@code name:port}
  * @param users the users in kafka.yaml form, keyed by name
  * @param topics the topics in kafka.yaml form, keyed by name
  * @param remarks comments about changed or unsupported settings, keyed by field path
@@ -24,6 +27,7 @@ public record ForeignCluster(
     Map<String, Object> fields,
     List<ForeignNode> nodes,
     List<ForeignListener> listeners,
+    List<String> addresses,
     Map<String, Map<String, Object>> users,
     Map<String, Map<String, Object>> topics,
     Map<List<String>, List<String>> remarks) {
@@ -35,13 +39,13 @@ public record ForeignCluster(
    *
    * @param protocol the security protocol
    * @param mechanisms the SASL mechanisms; empty if they are unknown or SASL is not used
-   * @param wantsCertificate whether clients authenticate with a certificate
+   * @param requiresClientCertificate whether clients authenticate with a certificate
    * @param certificate the Secret with the listener's own certificate; empty if it uses the broker
    *     certificate
-   * @param expose the {@code expose} field; empty for an internal listener or if {@code openAccess}
-   *     is set
-   * @param openAccess a description of external access that {@code expose} cannot represent, or
-   *     empty
+   * @param expose the {@code expose} field; empty for an internal listener or if
+   *     {@code unsupportedAccess} is set
+   * @param unsupportedAccess a description of external access that {@code expose} cannot represent,
+   *     or empty
    */
   record ForeignListener(
       String name,
@@ -79,7 +83,18 @@ public record ForeignCluster(
   /** Returns a copy with the given source location. */
   public ForeignCluster withLocation(String other) {
     return new ForeignCluster(
-        name, namespace, other, fields, nodes, listeners, users, topics, remarks);
+        name, namespace, other, fields, nodes, listeners, addresses, users, topics, remarks);
+  }
+
+  /** Returns a copy with more comments at the end of the file. */
+  public ForeignCluster withClosingRemarks(List<String> texts) {
+    Map<List<String>, List<String>> all = new LinkedHashMap<>(remarks);
+    all.merge(
+        SourceInventory.END,
+        texts,
+        (old, added) -> Stream.concat(old.stream(), added.stream()).toList());
+    return new ForeignCluster(
+        name, namespace, place, fields, nodes, listeners, addresses, users, topics, all);
   }
 
   /** Returns whether kafka.yaml can reuse the disks of the cluster. */

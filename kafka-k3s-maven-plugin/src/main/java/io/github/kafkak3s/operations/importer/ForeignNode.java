@@ -11,12 +11,18 @@ import java.util.Set;
 /**
  * A Kafka node in the imported manifests.
  *
- * @param home the name of the StatefulSet, Deployment or node pool that creates its pod
+ * @param workloadName the name of the StatefulSet, Deployment or node pool that creates its pod
  * @param id the node id
  * @param shape the properties that it shares with other nodes in its pool
  * @param options the explicitly configured Kafka settings, keyed by name
+ * @param replacedOptions the names of further settings, which the compiler generates anew
  */
-record ForeignNode(String workloadName, int id, Shape shape, Map<String, String> options) {
+record ForeignNode(
+    String workloadName,
+    int id,
+    Shape shape,
+    Map<String, String> options,
+    Set<String> replacedOptions) {
   /**
    * The properties that all nodes in a pool share.
    *

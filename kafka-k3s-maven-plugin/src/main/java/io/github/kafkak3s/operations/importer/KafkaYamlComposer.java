@@ -1,5 +1,6 @@
 package io.github.kafkak3s.operations.importer;
 
+import io.github.kafkak3s.compiler.cluster.ComputedOptions;
 import io.github.kafkak3s.compiler.spec.KafkaFileReader;
 import io.github.kafkak3s.core.diagnostics.SecretMask;
 import io.github.kafkak3s.core.kafka.PluggableClasses;
@@ -187,6 +188,9 @@ final class KafkaYamlComposer {
             List.of(SPEC, CONFIG, name));
         return;
       }
+      if (all.contains("")) {
+        draft.remark("Left out: " + name + " (its value is empty)", List.of(SPEC, CONFIG, name));
+      }
       if (all.size() == 1) {
         draft.put(typed(all.iterator().next()), SPEC, CONFIG, name);
         return;
@@ -197,7 +201,9 @@ final class KafkaYamlComposer {
             nodes.stream().map(node -> node.options().get(name)).distinct().toList();
         if (inPool.get(0) != null) {
           draft.put(typed(inPool.get(0)), path);
-          draft.remark(inPool.size() > 1 ? "Not every node had this value." : "", path);
+        }
+        if (inPool.size() > 1 && ComputedOptions.fieldFor(name).isEmpty()) {
+          draft.remark("The nodes of this pool had different values of " + name + ".", path);
         }
       });
     });

@@ -45,9 +45,8 @@ final class KafkaYamlDraft {
     return value;
   }
 
-  /** Removes a value, its comments, and any parent maps that become empty. */
+  /** Removes a value and any parent maps that become empty. Their comments stay. */
   void remove(List<String> path) {
-    remarks.remove(path);
     Object above = at(path.subList(0, path.size() - 1));
     if (above instanceof Map<?, ?> map) {
       map.remove(path.get(path.size() - 1));

@@ -12,6 +12,9 @@ import java.util.regex.Pattern;
  * options.
  */
 final class MemoryFields {
+  /** The variable from which Kafka's start script takes the heap options. */
+  static final String VARIABLE = "KAFKA_HEAP_OPTS";
+
   private static final String REQUESTS = "requests";
   private static final String LIMITS = "limits";
   private static final String MEMORY = "memory";
@@ -34,6 +37,12 @@ final class MemoryFields {
           : matcher.group(1) + matcher.group(2).toLowerCase(Locale.ROOT);
     }
     return heap;
+  }
+
+  /** Returns whether JVM options set the heap size and nothing else. */
+  static boolean setsOnlyHeap(String jvmOptions) {
+    return !heap(jvmOptions).isEmpty()
+        && jvmOptions.replaceAll("-Xm[sx]\\w+", "").isBlank();
   }
 
   /**

@@ -1,5 +1,6 @@
 package io.github.kafkak3s.operations.importer;
 
+import io.github.kafkak3s.core.diagnostics.Place;
 import io.github.kafkak3s.core.diagnostics.SecretMask;
 import io.github.kafkak3s.manifests.ManifestModel;
 import io.github.kafkak3s.manifests.nodes.KafkaCluster;
@@ -7,73 +8,93 @@ import io.github.kafkak3s.manifests.nodes.KafkaNode;
 import io.github.kafkak3s.manifests.nodes.NodeOption;
 import io.github.kafkak3s.manifests.objects.Container.Mount;
 import io.github.kafkak3s.manifests.objects.Reference;
-import io.github.kafkak3s.manifests.objects.Unresolved;
 import io.github.kafkak3s.manifests.objects.Workload;
+import io.github.kafkak3s.manifests.start.Variable;
 import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 import java.util.Set;
 
-/**
- * Sources of Kafka configuration that the imported manifests reference but do not contain.
- *
- * @param uses how each missing ConfigMap or Secret is used, keyed by kind and name
- * @param files the mount paths of the missing ConfigMaps and Secrets
- * @param onDisks the mount paths of persistent volumes other than log directories; kompose turns
- *     each bind mount into an empty PVC
- */
-record MissingConfig(Map<String, Set<String>> uses, Set<String> files, Set<String> onDisks) {
+/** Sources of Kafka configuration that the imported manifests reference but do not contain. */
+final class MissingConfig {
   private static final Set<String> DISKS = Set.of("persistentVolumeClaim", "hostPath", "nfs");
 
+  private final ManifestModel bundle;
+
+  /** Describes how each missing ConfigMap or Secret is used, keyed by kind and name. */
+  private final Map<String, Set<String>> uses = new LinkedHashMap<>();
+
+  private final Set<String> variables = new HashSet<>();
+  private final Set<Place> places = new HashSet<>();
+
+  /**
+   * The mount paths of persistent volumes other than log directories. kompose turns each bind mount
+   * into an empty PVC.
+   */
+  private final Set<String> onDisks = new LinkedHashSet<>();
+
+  private MissingConfig(ManifestModel bundle) {
+    this.bundle = bundle;
+  }
+
   static MissingConfig read(ManifestModel bundle, KafkaCluster cluster) {
-    MissingConfig missing =
-        new MissingConfig(new LinkedHashMap<>(), new LinkedHashSet<>(), new LinkedHashSet<>());
+    MissingConfig missing = new MissingConfig(bundle);
     for (KafkaNode node : cluster.nodes()) {
-      Workload pod = node.workload();
       if (node.index() == 0) {
-        Workload withoutOthers = new Workload(
-            pod.object(),
-            pod.template(),
-            pod.replicas(),
-            pod.firstOrdinal(),
-            pod.podLabels(),
-            pod.initContainers(),
-            List.of(node.container()));
-        Reference.of(withoutOthers).stream()
-            .filter(each -> each.kind().equals("ConfigMap") || each.kind().equals("Secret"))
-            .filter(each ->
-                bundle.set().find(each.kind(), node.namespace(), each.name()).isEmpty())
-            .forEach(each -> missing.add(each, node));
-        node.container().mounts().stream()
-            .filter(mount -> DISKS.contains(pod.volumeSource(mount.volume())))
-            .filter(mount -> !node.isDataMount(mount))
-            .forEach(mount -> missing.onDisks.add(mount.path()));
+        node.container().mounts().forEach(mount -> missing.addMount(mount, node));
+        missing.addVariables(node);
       }
     }
     return missing;
   }
 
-  private void add(Reference reference, KafkaNode node) {
-    String use = reference.by();
-    boolean isSecret = reference.kind().equals("Secret");
-    if (reference.use() == Reference.Use.FILES) {
-      Optional<Mount> mount = node.container().mounts().stream()
-          .filter(each -> use.equals("the volume " + each.volume()))
-          .findFirst();
-      if (mount.isEmpty() || isSecret && containsKeystore(mount.get(), node)) {
-        return;
-      }
-      files.add(mount.get().path());
-    } else if (reference.use() != Reference.Use.VARIABLES
-        || use.endsWith("CLUSTER_ID")
-        || isSecret && isPassword(use)) {
-      return;
+  private void addMount(Mount mount, KafkaNode node) {
+    Workload pod = node.workload();
+    if (DISKS.contains(pod.volumeSource(mount.volume())) && !node.isDataMount(mount)) {
+      onDisks.add(mount.path());
     }
+    for (Reference reference :
+        Reference.ofVolumes(pod.volume(mount.volume()).stream().toList())) {
+      boolean isKeystore = reference.kind().equals("Secret") && containsKeystore(mount, node);
+      if (reference.use() == Reference.Use.FILES && !isKeystore && isMissing(reference, node)) {
+        add(reference, mount.place());
+      }
+    }
+  }
+
+  private void addVariables(KafkaNode node) {
+    Map<Place, String> names = new HashMap<>();
+    node.container().env().forEach(entry -> names.put(entry.node().place(), entry.name()));
+    // An envFrom entry supplies variables of any name.
+    node.container().node().itemsAt("envFrom").forEach(entry -> names.put(entry.place(), ""));
+    for (Reference reference : Reference.of(node.workload())) {
+      String name = names.get(reference.place());
+      if (name == null || reference.use() != Reference.Use.VARIABLES) {
+        continue;
+      }
+      boolean isPassword = reference.kind().equals("Secret") && isPassword(name);
+      if (!isPassword && !name.endsWith("CLUSTER_ID") && isMissing(reference, node)) {
+        variables.add(name);
+        add(reference, reference.place());
+      }
+    }
+  }
+
+  private boolean isMissing(Reference reference, KafkaNode node) {
+    return bundle
+        .set()
+        .find(reference.kind(), node.namespace(), reference.name())
+        .isEmpty();
+  }
+
+  private void add(Reference reference, Place place) {
+    places.add(place);
     uses.computeIfAbsent(reference.kind() + " " + reference.name(), name -> new LinkedHashSet<>())
-        .add(use);
+        .add(reference.by());
   }
 
   /**
@@ -97,17 +118,12 @@ record MissingConfig(Map<String, Set<String>> uses, Set<String> files, Set<Strin
 
   /** Returns whether a setting gets its value from a missing ConfigMap or Secret. */
   boolean supplies(NodeOption option) {
-    return option
-        .variable()
-        .filter(variable ->
-            uses.values().stream().anyMatch(all -> all.contains("the variable " + variable.name())))
-        .isPresent();
+    return option.variable().map(Variable::name).filter(variables::contains).isPresent();
   }
 
-  /** Returns whether a value is unresolved because of a missing ConfigMap or Secret. */
-  boolean explains(Unresolved unknown) {
-    return uses.keySet().stream().anyMatch(name -> unknown.what().contains(name + ","))
-        || files.stream().anyMatch(path -> unknown.what().contains(" " + path + "/"));
+  /** Returns the locations of the mounts and variables that need a missing ConfigMap or Secret. */
+  Set<Place> places() {
+    return places;
   }
 
   /** Returns comments that list the missing configuration and explain how to add it. */

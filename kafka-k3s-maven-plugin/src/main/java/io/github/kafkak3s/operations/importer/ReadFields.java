@@ -1,9 +1,11 @@
 package io.github.kafkak3s.operations.importer;
 
+import io.github.kafkak3s.core.yaml.CommentedYaml;
 import io.github.kafkak3s.core.yaml.YamlList;
 import io.github.kafkak3s.core.yaml.YamlMap;
 import io.github.kafkak3s.core.yaml.YamlNode;
 import io.github.kafkak3s.core.yaml.YamlScalar;
+import io.github.kafkak3s.core.yaml.YamlTrees;
 import io.github.kafkak3s.manifests.objects.K8sObject;
 import java.util.ArrayList;
 import java.util.Collections;
@@ -11,12 +13,18 @@ import java.util.IdentityHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
 
 /**
  * Tracks which source fields were read, so that the import can list the fields it did not carry
  * over.
  */
 final class ReadFields {
+  /** Matches the paths whose entries are unrelated to each other, and so are listed one by one. */
+  private static final Pattern COLLECTIONS = Pattern.compile(
+      "data|.*\\.(affinity|annotations|initContainers|labels|volumeClaimTemplates|volumes)");
+
   private final Set<YamlNode> read = Collections.newSetFromMap(new IdentityHashMap<>());
 
   /**
@@ -41,6 +49,36 @@ final class ReadFields {
     return value;
   }
 
+  /**
+   * Marks the fields that match any of the given patterns as read.
+   *
+   * @param patterns patterns separated by spaces. Each is a path of regular expressions for keys,
+   *     separated by {@code /}; write {@code .*} for the items of a list. With a suffix such as
+   *     {@code =Always}, the pattern matches only that value, written in YAML flow style
+   */
+  void consumeMatching(YamlNode from, String patterns) {
+    for (String pattern : patterns.split(" ", -1)) {
+      String[] pathAndValue = pattern.split("=", 2);
+      List<YamlNode> matches = from == null ? List.of() : List.of(from);
+      for (String key : pathAndValue[0].split("/", -1)) {
+        matches = matches.stream().flatMap(parent -> children(parent, key)).toList();
+      }
+      matches.stream()
+          .filter(value -> pathAndValue.length == 1
+              || CommentedYaml.inline(YamlTrees.of(value)).equals(pathAndValue[1]))
+          .forEach(read::add);
+    }
+  }
+
+  private static Stream<YamlNode> children(YamlNode parent, String key) {
+    Pattern pattern = Pattern.compile(key);
+    return Stream.concat(
+        parent.itemsAt().stream(),
+        parent.entriesAt().stream()
+            .filter(entry -> pattern.matcher(entry.name()).matches())
+            .map(YamlMap.Entry::value));
+  }
+
   /** Returns the map at a path as strings and marks it as read. */
   Map<String, String> texts(YamlNode from, String... path) {
     return K8sObject.texts(consume(from, path));
@@ -63,6 +101,9 @@ final class ReadFields {
     if (read.contains(value)) {
       return true;
     }
+    if (value instanceof YamlScalar scalar && scalar.isNull()) {
+      return false;
+    }
     List<String> below = new ArrayList<>();
     boolean isRead = path.isEmpty();
     if (value instanceof YamlMap map) {
@@ -73,11 +114,11 @@ final class ReadFields {
     } else if (value instanceof YamlList list) {
       for (int i = 0; i < list.items().size(); i++) {
         YamlNode item = list.items().get(i);
-        String name = item.textAt("name");
+        String name = item.textAt("name") + item.textAt("metadata", "name");
         isRead |= addUnread(item, path + "[" + (name.isEmpty() ? i : name) + "]", below);
       }
     }
-    paths.addAll(isRead ? below : List.of(path));
+    paths.addAll(isRead || COLLECTIONS.matcher(path).matches() ? below : List.of(path));
     return isRead;
   }
 }

@@ -20,6 +20,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.IntUnaryOperator;
+import java.util.stream.Stream;
 
 /**
  * Reads Strimzi clusters: a {@code Kafka} resource with its node pools, topics and users. Supports
@@ -28,6 +29,7 @@ import java.util.function.IntUnaryOperator;
 final class StrimziClusters {
   private static final String GROUP = "kafka.strimzi.io";
   private static final String OWNER = "strimzi.io/cluster";
+  private static final String NEXT_IDS = "strimzi.io/next-node-ids";
   private static final List<String> SPEC = List.of("spec");
 
   /** The size of the node id range reserved for each pool, so that pools can scale up. */
@@ -38,32 +40,38 @@ final class StrimziClusters {
   private static final int MAX_NODES = 1_000;
 
   /**
-   * Fields that are not reported as unsupported, because the generated bundle replaces them or
-   * Strimzi ignores them when node pools exist.
+   * The operators for topics and users, which the provisioner replaces, if they have no settings.
    */
-  private static final List<List<String>> REPLACED = List.of(
-      List.of("entityOperator"),
-      List.of("zookeeper"),
-      List.of("kafka", "authorization", "type"),
-      List.of("kafka", "replicas"),
-      List.of("kafka", "storage"));
+  private static final String OPERATORS =
+      "entityOperator={} entityOperator/(topic|user)Operator={}";
 
   private final ManifestSet set;
   private final K8sObject kafka;
   private final YamlNode spec;
   private final Map<List<String>, List<String>> remarks = new LinkedHashMap<>();
-  private final ReadFields source = new ReadFields();
+  private final SourceInventory inventory;
+  private final ReadFields source;
 
   private StrimziClusters(ManifestSet set, K8sObject kafka) {
     this.set = set;
     this.kafka = kafka;
     this.spec = kafka.node().at("spec", "kafka");
+    this.inventory = new SourceInventory(set, kafka.namespace());
+    this.source = inventory.fields();
+  }
+
+  static boolean hasKafka(ManifestSet set) {
+    return resources(set).findAny().isPresent();
+  }
+
+  private static Stream<K8sObject> resources(ManifestSet set) {
+    return set.ofKind("Kafka").stream()
+        .filter(kafka -> kafka.group().equals(GROUP))
+        .filter(kafka -> kafka.node().at("spec", "kafka") instanceof YamlMap);
   }
 
   static List<ForeignCluster> read(ManifestSet set) {
-    return set.ofKind("Kafka").stream()
-        .filter(kafka -> kafka.group().equals(GROUP))
-        .filter(kafka -> kafka.node().at("spec", "kafka") instanceof YamlMap)
+    return resources(set)
         .map(kafka -> new StrimziClusters(set, kafka).read())
         .filter(cluster -> !cluster.nodes().isEmpty())
         .toList();
@@ -79,7 +87,11 @@ final class StrimziClusters {
     fields.put("metadataVersion", statusOrSpecValue("kafkaMetadataVersion", "metadataVersion"));
     String id = kafka.node().textAt("status", "clusterId");
     fields.put("clusterId", ClusterIds.problem(id).isEmpty() ? id : "");
-    REPLACED.forEach(path -> source.consume(kafka.node().at("spec"), path.toArray(String[]::new)));
+    inventory.replace(kafka);
+    source.consumeMatching(kafka.node().at("spec"), OPERATORS);
+    source.consumeMatching(spec, "authorization/type=simple");
+    source.consumeMatching(
+        kafka.node(), "metadata/annotations/strimzi\\.io.(kraft|node-pools)=enabled");
     List<ForeignNode> nodes = nodes();
     YamlNode authorization = spec.at("authorization");
     List<K8sObject> declared = ownedObjects("KafkaUser");
@@ -95,7 +107,7 @@ final class StrimziClusters {
     Map<String, Map<String, Object>> users = Map.of();
     if (fields.get("authentication") instanceof String authentication) {
       users = new StrimziUsers(source).read(authentication, authorization, declared);
-      declared.forEach(user -> remarkUnreadFields(user, List.of("spec", "users", user.name())));
+      declared.forEach(inventory::replace);
     } else if (!declared.isEmpty()) {
       remark(
           "Left out, since no listener had authentication: the users %s."
@@ -103,12 +115,11 @@ final class StrimziClusters {
                   String.join(", ", declared.stream().map(K8sObject::name).toList())),
           List.of("spec", "users"));
     }
-    if (source.consume(kafka.node(), "spec", "kafkaExporter") != null) {
+    if (kafka.node().at("spec", "kafkaExporter") != null) {
       remark("For an exporter write metrics: {}.", SPEC);
     }
     Map<String, Map<String, Object>> topics = topics();
-    remarkUnreadFields(kafka, SPEC);
-    UnsupportedObjects.formatRemark(others()).ifPresent(text -> remark(text, List.of("")));
+    inventory.remarks().forEach(text -> remark(text, SourceInventory.END));
     return new ForeignCluster(
         kafka.name(),
         kafka.namespace(),
@@ -116,27 +127,26 @@ final class StrimziClusters {
         fields,
         nodes,
         listeners,
+        addresses(),
         users,
         topics,
         remarks);
   }
 
-  /** Adds a comment that lists the unread fields of an object. */
-  private void remarkUnreadFields(K8sObject object, List<String> path) {
-    List<String> unread = source.unread(object.node().at("spec"));
-    if (!unread.isEmpty()) {
-      remark(
-          "Not carried over from %s %s: %s."
-              .formatted(object.kind(), object.name(), String.join(", ", unread)),
-          path);
-    }
+  /** Returns the addresses of the bootstrap Service that the operator creates. */
+  private List<String> addresses() {
+    return spec.itemsAt("listeners").stream()
+        .filter(listener -> listener.textAt("type").equals("internal"))
+        .map(listener -> kafka.name() + "-kafka-bootstrap:" + listener.textAt("port"))
+        .toList();
   }
 
   /** Returns the value from the resource's status if present, or else from its spec. */
   private String statusOrSpecValue(String ofStatus, String ofSpec) {
-    String written = source.text(spec, ofSpec);
     String running = kafka.node().textAt("status", ofStatus);
-    return running.isEmpty() ? written : running;
+    return running.isEmpty() || running.equals(spec.textAt(ofSpec))
+        ? source.text(spec, ofSpec)
+        : running;
   }
 
   private String version() {
@@ -171,7 +181,8 @@ final class StrimziClusters {
       K8sObject pool = pools.get(i);
       if (pool.node().at("spec") instanceof YamlMap fields) {
         add(pool.name(), fields, ids(pool, i * IDS_PER_POOL), options, nodes);
-        remarkUnreadFields(pool, List.of("spec", "nodePools"));
+        inventory.replace(pool);
+        source.consume(pool.node(), "metadata", "annotations", NEXT_IDS);
       }
     }
     return nodes;
@@ -187,7 +198,7 @@ final class StrimziClusters {
     List<Integer> running = pool.node().itemsAt("status", "nodeIds").stream()
         .map(id -> Digits.number(id.textAt(), 9))
         .toList();
-    String next = pool.annotations().getOrDefault("strimzi.io/next-node-ids", "");
+    String next = pool.annotations().getOrDefault(NEXT_IDS, "");
     int named = Digits.number(next.replaceAll("^\\W*([0-9]*).*", "$1"), 9);
     int first = !running.isEmpty() ? running.get(running.size() - 1) + 1 : Math.max(named, -1);
     int start = first < 0 ? otherwise : first;
@@ -210,7 +221,9 @@ final class StrimziClusters {
     YamlNode resources = pool.at("resources") == null ? spec : pool;
     String heap = source.text(pool, "jvmOptions", "-Xmx");
     String heapOfAll = source.text(spec, "jvmOptions", "-Xmx");
-    source.consume(pool, "jvmOptions", "-Xms");
+    if (pool.textAt("jvmOptions", "-Xms").equals(heap)) {
+      source.consume(pool, "jvmOptions", "-Xms");
+    }
     Shape shape = new Shape(
         roles,
         disk(pool, pool == spec ? "" : "kafka-log<id>"),
@@ -220,10 +233,10 @@ final class StrimziClusters {
         MemoryFields.heap("-Xmx" + (heap.isEmpty() ? heapOfAll : heap)),
         "",
         PodFields.of(pool.at("template", "pod")));
-    PodFields.NAMES.forEach(name -> source.consume(pool, "template", "pod", name));
+    shape.scheduling().keySet().forEach(name -> source.consume(pool, "template", "pod", name));
     int replicas = Digits.number(source.text(pool, "replicas"), 4);
     for (int i = 0; i < replicas && nodes.size() < MAX_NODES; i++) {
-      nodes.add(new ForeignNode(home, ids.applyAsInt(i), shape, options));
+      nodes.add(new ForeignNode(home, ids.applyAsInt(i), shape, options, Set.of()));
     }
   }
 
@@ -239,13 +252,14 @@ final class StrimziClusters {
         : source.text(storage, "type").equals("jbod")
             ? storage.itemsAt("volumes")
             : List.of(storage);
-    volumes.forEach(volume -> {
-      List.of("id", "type", "kraftMetadata", "class")
-          .forEach(field -> source.consume(volume, field));
-      if (volume.textAt("deleteClaim").equals("false")) {
-        source.consume(volume, "deleteClaim");
-      }
-    });
+    for (int i = 0; i < volumes.size(); i++) {
+      source.consumeMatching(
+          volumes.get(i), "id=" + i + " class type=persistent-claim deleteClaim=false");
+    }
+    // Kafka keeps the metadata log in its first log directory.
+    volumes.stream()
+        .limit(1)
+        .forEach(first -> source.consumeMatching(first, "kraftMetadata=shared"));
     if (volumes.isEmpty() || !volumes.get(0).textAt("type").equals("persistent-claim")) {
       return Disk.notReusable("The records were not on a PersistentVolume (KK6008)");
     }
@@ -271,8 +285,9 @@ final class StrimziClusters {
       }
       String written = source.text(object.node(), "spec", "topicName");
       String name = written.isEmpty() ? object.name() : written;
-      topics.put(name, topic);
-      remarkUnreadFields(object, List.of("spec", "topics", name));
+      if (topics.putIfAbsent(name, topic) == null) {
+        inventory.replace(object);
+      }
     }
     return topics;
   }
@@ -290,15 +305,6 @@ final class StrimziClusters {
         .filter(object -> object.group().equals(GROUP)
             && kafka.name().equals(object.labels().get(OWNER))
             && K8sObject.maybeSameNamespace(object.namespace(), kafka.namespace()))
-        .toList();
-  }
-
-  private List<String> others() {
-    Set<String> carried = Set.of("Kafka", "KafkaNodePool", "KafkaTopic", "KafkaUser", "Namespace");
-    return set.objects().stream()
-        .filter(object -> !carried.contains(object.kind()))
-        .filter(object -> K8sObject.maybeSameNamespace(object.namespace(), kafka.namespace()))
-        .map(K8sObject::displayName)
         .toList();
   }
 }

@@ -50,6 +50,7 @@ final class StrimziListeners {
       boolean isInside = INTERNAL_TYPES.contains(type);
       String addresses = isInside ? "" : addresses(listener);
       Map<String, Object> expose = isInside ? Map.of() : expose(listener, type, addresses);
+      markAddresses(listener, expose);
       if (port > 0) {
         listeners.add(new ForeignListener(
             name,
@@ -163,17 +164,36 @@ final class StrimziListeners {
     return brokers;
   }
 
+  /** Returns the entries that configure the bootstrap address and the brokers' addresses. */
+  private static List<YamlNode> endpoints(YamlNode listener) {
+    List<YamlNode> endpoints = new ArrayList<>(listener.itemsAt("configuration", "brokers"));
+    if (listener.at("configuration", "bootstrap") != null) {
+      endpoints.add(0, listener.at("configuration", "bootstrap"));
+    }
+    return endpoints;
+  }
+
+  /** Consumes the address fields that {@code expose} keeps or, without it, a comment shows. */
+  private void markAddresses(YamlNode listener, Map<String, Object> expose) {
+    for (YamlNode endpoint : endpoints(listener)) {
+      int id = Digits.number(endpoint.textAt("broker"), 9);
+      boolean keepsNodePort =
+          expose.isEmpty() || ExposeFields.keepsNodePort(expose, id, endpoint.textAt("nodePort"));
+      boolean keepsHost =
+          expose.isEmpty() || endpoint.textAt("advertisedHost").equals(expose.get("host"));
+      ADDRESS.stream()
+          .filter(field -> keepsNodePort || !field.equals("nodePort"))
+          .filter(field -> keepsHost || !field.equals("advertisedHost"))
+          .forEach(field -> source.consume(endpoint, field));
+    }
+  }
+
   /**
    * Returns the listener's configured hosts and ports in parentheses, for appending to a comment.
    */
-  private String addresses(YamlNode listener) {
+  private static String addresses(YamlNode listener) {
     Set<String> named = new LinkedHashSet<>();
-    List<YamlNode> places = new ArrayList<>(listener.itemsAt("configuration", "brokers"));
-    if (listener.at("configuration", "bootstrap") != null) {
-      places.add(0, listener.at("configuration", "bootstrap"));
-    }
-    for (YamlNode place : places) {
-      ADDRESS.forEach(field -> source.consume(place, field));
+    for (YamlNode place : endpoints(listener)) {
       String address = ADDRESS.stream()
           .skip(1)
           .map(place::textAt)

@@ -40,7 +40,7 @@ final class StrimziUsers {
       if (authorization == null) {
         fields.put("superUser", true);
       } else {
-        source.consume(user.node(), "spec", "authorization", "type");
+        source.consumeMatching(user.node(), "spec/authorization/type=simple");
         user.node().itemsAt("spec", "authorization", "acls").forEach(acl -> add(acl, fields));
         UserAcls.limitGroups(fields);
       }

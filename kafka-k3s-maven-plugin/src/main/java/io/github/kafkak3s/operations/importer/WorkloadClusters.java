@@ -1,5 +1,6 @@
 package io.github.kafkak3s.operations.importer;
 
+import io.github.kafkak3s.core.diagnostics.Place;
 import io.github.kafkak3s.core.kafka.ClusterIds;
 import io.github.kafkak3s.core.kafka.KafkaImage;
 import io.github.kafkak3s.manifests.ManifestModel;
@@ -9,9 +10,11 @@ import io.github.kafkak3s.manifests.nodes.KafkaNode;
 import io.github.kafkak3s.manifests.objects.ImageRef;
 import io.github.kafkak3s.manifests.objects.K8sObject;
 import io.github.kafkak3s.manifests.objects.NetworkPolicy;
+import io.github.kafkak3s.manifests.objects.Unresolved;
 import io.github.kafkak3s.manifests.start.UnsetNamespace;
 import io.github.kafkak3s.operations.importer.ForeignCluster.ForeignListener;
 import java.util.ArrayList;
+import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
@@ -28,8 +31,6 @@ final class WorkloadClusters {
   private static final List<String> VERSION = List.of("spec", "version");
   private static final List<String> CONFIG = List.of("spec", "config");
   private static final List<String> USERS = List.of("spec", "users");
-
-  private static final int MAX_UNKNOWNS = 20;
 
   private final ManifestModel bundle;
   private final KafkaCluster cluster;
@@ -82,20 +83,20 @@ final class WorkloadClusters {
     List<ForeignNode> nodes = new WorkloadNodes(bundle, cluster, missing, this::remark).read();
     missing.remarks().forEach(text -> remark(text, CONFIG));
     unknowns();
-    CreatedTopics topics = CreatedTopics.read(bundle, cluster);
-    topics.remarks().forEach(text -> remark(text, SPEC));
-    UnsupportedObjects.read(bundle, cluster).ifPresent(text -> remark(text, List.of("")));
+    Map<String, Map<String, Object>> topics = CreatedTopics.read(bundle, cluster, this::remark);
     policies();
-    return new ForeignCluster(
+    ForeignCluster imported = new ForeignCluster(
         name(),
         namespace(),
         place(first.workload().object()),
         fields,
         nodes,
         listeners,
+        source.addresses(),
         users,
-        topics.declared(),
+        topics,
         remarks);
+    return imported.withClosingRemarks(ReplacedWorkloads.remarks(bundle, cluster, imported));
   }
 
   private String namespace() {
@@ -148,7 +149,12 @@ final class WorkloadClusters {
   }
 
   private void clusterId(KafkaNode node, Map<String, Object> fields) {
-    Optional<String> id = node.format().clusterId();
+    Optional<String> id = node.format()
+        .clusterId()
+        // An unknown image with this variable is most likely a copy of Bitnami's.
+        .or(() -> node.environment()
+            .text("KAFKA_KRAFT_CLUSTER_ID")
+            .filter(text -> !node.image().isKnown()));
     Optional<String> problem = id.flatMap(ClusterIds::problem);
     if (id.isPresent()) {
       ClusterIds.otherForm(id.get())
@@ -193,11 +199,15 @@ final class WorkloadClusters {
 
   private String reason(KafkaNode node, Optional<KafkaImage> contract) {
     String release = cluster.release().version();
+    String otherRelease = node.isReleaseKnown()
+        ? ""
+        : " Its tag names no supported release, so " + release
+            + " may differ from the old one (KK0005).";
     if (node.container().image().kafka() == KafkaImage.BITNAMI) {
-      return "it gets no more updates (KK4013).";
+      return "it gets no more updates (KK4013)." + otherRelease;
     }
     if (contract.isEmpty()) {
-      return "it is not apache/kafka or confluentinc/cp-kafka.";
+      return "it is not apache/kafka or confluentinc/cp-kafka." + otherRelease;
     }
     return node.container().image().isMutable()
         ? "it names no release, so here is the newest one (KK9001)."
@@ -267,20 +277,25 @@ final class WorkloadClusters {
     }
   }
 
+  /** Adds the constructs that hide settings, unless another comment already covers them. */
   private void unknowns() {
-    boolean isComplete =
-        cluster.nodes().stream().allMatch(node -> node.declared().complete());
-    if (!isComplete) {
-      bundle.unknowns().stream()
-          .filter(unknown -> !missing.explains(unknown))
-          .filter(unknown -> remarks.keySet().stream()
-              .noneMatch(path ->
-                  unknown.what().startsWith("the value of " + path.get(path.size() - 1) + ",")))
-          .limit(MAX_UNKNOWNS)
-          .forEach(unknown -> remark(
-              "Could not be evaluated, please compare: " + unknown.what() + ", " + unknown.place()
-                  + " (KK1015).",
-              SPEC));
+    if (cluster.nodes().stream().allMatch(node -> node.declared().complete())) {
+      return;
     }
+    Set<Place> covered = new HashSet<>(missing.places());
+    cluster.nodes().stream()
+        .flatMap(node -> node.declared().all().stream())
+        .filter(option -> option.value().isEmpty())
+        .forEach(option -> covered.add(option.valuePlace()));
+    bundle.unknowns().stream()
+        .filter(unknown -> !covered.contains(unknown.place()))
+        .filter(unknown -> !bundle.set().kustomized().unresolved().contains(unknown))
+        .forEach(unknown -> remark(describe(unknown), SPEC));
+  }
+
+  /** Returns the comment for a construct that could not be evaluated. */
+  static String describe(Unresolved unknown) {
+    return "Could not be evaluated, please compare: %s, %s (KK1015)."
+        .formatted(unknown.what(), unknown.place());
   }
 }

@@ -1,5 +1,6 @@
 package io.github.kafkak3s.operations.importer;
 
+import io.github.kafkak3s.core.kafka.CommaList;
 import io.github.kafkak3s.core.kafka.SecurityProtocol;
 import io.github.kafkak3s.manifests.ExternalAccess;
 import io.github.kafkak3s.manifests.ManifestModel;
@@ -15,6 +16,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.function.BiConsumer;
+import java.util.stream.Stream;
 
 /** Reads the internal and external client listeners of a cluster defined by plain workloads. */
 final class WorkloadListeners {
@@ -37,10 +39,11 @@ final class WorkloadListeners {
     Map<String, ExternalAccess> outside = new LinkedHashMap<>();
     ExternalAccess.to(bundle, Route.all(bundle), broker).stream()
         .filter(access -> access.port() > 0 || access.type() == ExternalAccess.Type.ROUTE)
-        .filter(access -> !access.listener().isController())
+        .filter(access -> !isForQuorum(broker, access.listener()))
         .forEach(access -> outside.putIfAbsent(access.listener().name(), access));
-    List<NodeListener> all =
-        broker.listeners().stream().filter(listener -> !listener.isController()).toList();
+    List<NodeListener> all = broker.listeners().stream()
+        .filter(listener -> !isForQuorum(broker, listener))
+        .toList();
     List<NodeListener> inside =
         all.stream().filter(listener -> !outside.containsKey(listener.name())).toList();
     List<NodeListener> reachable =
@@ -74,6 +77,36 @@ final class WorkloadListeners {
       }
     }
     return listeners;
+  }
+
+  /** Returns the Service addresses of the brokers as {@code name:port}, except for the quorum's. */
+  List<String> addresses() {
+    return cluster.nodes().stream()
+        .filter(node -> !node.isOnlyController())
+        .flatMap(node -> bundle.servicesOf(node.workload()).stream()
+            .flatMap(service -> service.ports().stream()
+                .filter(port -> node.listenerAt(port)
+                    .filter(each -> isForQuorum(node, each))
+                    .isEmpty())
+                .map(port -> service.name() + ":" + port.port())))
+        .distinct()
+        .toList();
+  }
+
+  /**
+   * Returns whether a listener serves the quorum. If {@code controller.listener.names} is missing,
+   * the port in the addresses of the quorum identifies it, except on a node that is only a broker.
+   */
+  private static boolean isForQuorum(KafkaNode node, NodeListener listener) {
+    if (node.listeners().stream().anyMatch(NodeListener::isController)) {
+      return listener.isController();
+    }
+    boolean mayBeController = node.isController() || node.roles().isEmpty();
+    return mayBeController
+        && Stream.of("controller.quorum.voters", "controller.quorum.bootstrap.servers")
+            .flatMap(name -> node.declared().explicit(name).stream())
+            .flatMap(option -> CommaList.split(option.text().raw()).stream())
+            .anyMatch(address -> address.endsWith(":" + listener.bind().port()));
   }
 
   /**

@@ -11,11 +11,13 @@ import io.github.kafkak3s.core.kubernetes.Quantity;
 import io.github.kafkak3s.core.yaml.YamlMap;
 import io.github.kafkak3s.core.yaml.YamlNode;
 import io.github.kafkak3s.manifests.ManifestModel;
+import io.github.kafkak3s.manifests.kustomize.FileNames;
 import io.github.kafkak3s.manifests.nodes.JaasSource;
 import io.github.kafkak3s.manifests.nodes.KafkaCluster;
 import io.github.kafkak3s.manifests.nodes.KafkaNode;
 import io.github.kafkak3s.manifests.nodes.LogDirectory;
 import io.github.kafkak3s.manifests.nodes.NodeOption;
+import io.github.kafkak3s.manifests.objects.Container.Mount;
 import io.github.kafkak3s.manifests.objects.K8sObject;
 import io.github.kafkak3s.manifests.start.Variable;
 import io.github.kafkak3s.operations.importer.ForeignNode.Disk;
@@ -36,8 +38,13 @@ import java.util.function.BiConsumer;
  * settings.
  */
 final class WorkloadNodes {
+  /** Names that look like Kafka settings but come from variables that only the image uses. */
+  static final Set<String> IMAGE_ONLY_SETTINGS =
+      Set.of("create.topics", "create.topics.separator", "jmx.hostname", "jmx.port");
+
+  private static final String BITNAMI_LOG_DIR = "/bitnami/kafka/data";
+  private static final int BITNAMI_USER = 1001;
   private static final String RACK = "broker.rack";
-  private static final String MEMORY_OPTIONS = "KAFKA_HEAP_OPTS";
   private static final String[] CLAIMS = {"spec", "volumeClaimTemplates", "0"};
 
   private final ManifestModel bundle;
@@ -71,6 +78,8 @@ final class WorkloadNodes {
       Set<Role> roles = hasControllers && !node.roles().isEmpty()
           ? node.roles()
           : new LinkedHashSet<>(List.of(Role.BROKER, Role.CONTROLLER));
+      Set<String> replacedOptions = new HashSet<>();
+      Map<String, String> options = options(node, replacedOptions);
       nodes.add(new ForeignNode(
           node.workload().object().name(),
           ids.get(key(node)),
@@ -78,10 +87,11 @@ final class WorkloadNodes {
               roles,
               disk(node),
               resources(node),
-              MemoryFields.heap(node.environment().text(MEMORY_OPTIONS).orElse("")),
+              MemoryFields.heap(node.environment().text(MemoryFields.VARIABLE).orElse("")),
               node.declared().explicit(RACK).flatMap(NodeOption::value).orElse(""),
               PodFields.of(node.workload().podSpec())),
-          options(node)));
+          options,
+          replacedOptions));
     }
     return nodes;
   }
@@ -162,7 +172,9 @@ final class WorkloadNodes {
             .map(directory -> directory.storageClass().orElse(""))
             .toList(),
         isOneEach ? logDirs.get(0) : "",
-        node.user().map(user -> Digits.number(user, 9)).orElse(0));
+        node.user()
+            .map(user -> Digits.number(user, 9))
+            .orElse(bitnamiMount(node).isPresent() ? BITNAMI_USER : 0));
   }
 
   /**
@@ -170,18 +182,38 @@ final class WorkloadNodes {
    * cannot reuse it.
    */
   private String logDir(KafkaNode node, LogDirectory directory) {
+    String home = FileNames.directory(node.workload().object().file());
+    Optional<Mount> ofBitnami =
+        bitnamiMount(node).filter(mount -> directory.mount().equals(Optional.of(mount)));
     boolean isOfChart = node.image() == KafkaImage.BITNAMI
+        || ofBitnami.isPresent()
         || bundle.set().objects().stream()
+            .filter(object -> FileNames.directory(object.file()).equals(home))
             .anyMatch(object -> object.labels().containsKey("helm.sh/chart"));
     String logDir = directory
         .mount()
-        .map(mount -> mount.subPath() + directory.path().substring(mount.path().length()))
+        .map(mount -> mount.subPath()
+            + (ofBitnami.isPresent() ? BITNAMI_LOG_DIR : directory.path())
+                .substring(mount.path().length()))
         .map(path -> path.replaceAll("^/+|/+$", ""))
         .map(path -> path.isEmpty() ? "." : path)
         .orElse("");
     return isOfChart && !node.isZooKeeper() && logDir.matches(StorageSpec.LOG_DIR_PATTERN)
         ? logDir
         : "";
+  }
+
+  /**
+   * Returns the mount that holds Bitnami's default log directory, if an unknown image has such a
+   * mount and no other log directory is set. That image is a copy of Bitnami's.
+   */
+  private static Optional<Mount> bitnamiMount(KafkaNode node) {
+    boolean usesDefault = !node.image().isKnown()
+        && node.declared().explicit("log.dirs").isEmpty()
+        && node.declared().explicit("log.dir").isEmpty();
+    return node.container()
+        .mountOf(BITNAMI_LOG_DIR)
+        .filter(mount -> usesDefault && mount.path().startsWith("/bitnami"));
   }
 
   private static Map<String, Map<String, String>> resources(KafkaNode node) {
@@ -192,8 +224,12 @@ final class WorkloadNodes {
     return resources;
   }
 
-  /** Returns a node's explicitly configured Kafka settings, excluding values from Secrets. */
-  private Map<String, String> options(KafkaNode node) {
+  /**
+   * Returns a node's explicitly configured Kafka settings, excluding values from Secrets.
+   *
+   * @param replaced receives the omitted settings that the compiler generates itself
+   */
+  private Map<String, String> options(KafkaNode node, Set<String> replaced) {
     boolean isSecretFile =
         node.readFile().filter(file -> file.source().is("Secret")).isPresent();
     Map<String, String> options = new TreeMap<>();
@@ -202,15 +238,16 @@ final class WorkloadNodes {
       boolean isSecret = fact.variable().filter(Variable::isSecret).isPresent()
           || known.filter(KafkaOption::isPassword).isPresent()
           || isSecretFile && known.isEmpty();
-      if (!fact.isWritten()
-          || fact.name().endsWith(JaasSource.OPTION)
-          || UnsupportedObjects.IMAGE_ONLY_SETTINGS.contains(fact.name())) {
+      if (!fact.isWritten() || IMAGE_ONLY_SETTINGS.contains(fact.name())) {
         continue;
       }
-      if (fact.value().isPresent() && !isSecret) {
+      boolean isLogin = fact.name().endsWith(JaasSource.OPTION);
+      if (fact.value().isPresent() && !isSecret && !isLogin) {
         options.put(fact.name(), fact.value().get());
-      } else if (!missing.supplies(fact)
-          && (fact.name().equals(RACK) || ComputedOptions.fieldFor(fact.name()).isEmpty())) {
+      } else if (isLogin
+          || !fact.name().equals(RACK) && ComputedOptions.fieldFor(fact.name()).isPresent()) {
+        replaced.add(fact.name());
+      } else if (!missing.supplies(fact)) {
         remarks.accept(
             "Left out: " + fact.name()
                 + (isSecret ? " (from a Secret)" : " (only the running pod knows its value)"),

@@ -1,0 +1,259 @@
+package io.github.kafkak3s.operations.importer;
+
+import io.github.kafkak3s.core.diagnostics.Place;
+import io.github.kafkak3s.core.kafka.PropertiesText;
+import io.github.kafkak3s.core.kubernetes.Quantity;
+import io.github.kafkak3s.core.yaml.YamlNode;
+import io.github.kafkak3s.manifests.ManifestModel;
+import io.github.kafkak3s.manifests.nodes.KafkaCluster;
+import io.github.kafkak3s.manifests.nodes.KafkaNode;
+import io.github.kafkak3s.manifests.nodes.NodeOption;
+import io.github.kafkak3s.manifests.objects.ConfigKey;
+import io.github.kafkak3s.manifests.objects.K8sObject;
+import io.github.kafkak3s.manifests.objects.Reference;
+import io.github.kafkak3s.manifests.objects.Selector;
+import io.github.kafkak3s.manifests.objects.Service;
+import io.github.kafkak3s.manifests.objects.Workload;
+import io.github.kafkak3s.manifests.start.Variable;
+import io.github.kafkak3s.operations.importer.ForeignNode.Disk;
+import java.util.ArrayList;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
+
+/**
+ * Marks the objects, fields and variables of a workload-based cluster that its kafka.yaml covers.
+ * {@link SourceInventory} lists the rest.
+ *
+ * <p>The patterns in this class match fields that only connect objects with each other, and values
+ * that are Kubernetes defaults. See {@link ReadFields#consumeMatching} for their syntax.
+ */
+final class ReplacedWorkloads {
+  private static final String WORKLOAD = """
+      replicas selector serviceName revisionHistoryLimit=10 progressDeadlineSeconds=600 \
+      podManagementPolicy=Parallel updateStrategy/type=RollingUpdate \
+      updateStrategy/rollingUpdate/partition=0 persistentVolumeClaimRetentionPolicy/.*=Retain""";
+
+  private static final String POD = """
+      hostname subdomain enableServiceLinks=false automountServiceAccountToken=false \
+      dnsPolicy=ClusterFirst restartPolicy=Always schedulerName=default-scheduler \
+      terminationGracePeriodSeconds=30 host(Network|IPC|PID)=false securityContext={}""";
+
+  /**
+   * The variables and volumes behind {@code env} and {@code volumeMounts} are listed separately.
+   */
+  private static final String CONTAINER = """
+      name env envFrom volumeMounts ports/.*/(name|containerPort|protocol) resources={} \
+      resources/(requests|limits) imagePullPolicy=IfNotPresent terminationMessagePolicy=File \
+      terminationMessagePath""";
+
+  private static final String CLAIM = """
+      apiVersion kind status spec/accessModes=[ReadWriteOnce] spec/volumeMode=Filesystem""";
+
+  /** {@link ClusterImport} reports the ports that no generated Service has. */
+  private static final String SERVICE = """
+      selector clusterIPs? type=ClusterIP publishNotReadyAddresses sessionAffinity=None \
+      ports/.*/(name|port|targetPort|protocol) ipFamilies=[IPv4] ipFamilyPolicy=SingleStack \
+      (in|ex)ternalTrafficPolicy=Cluster""";
+
+  private final ManifestModel bundle;
+  private final KafkaCluster cluster;
+  private final ForeignCluster imported;
+  private final SourceInventory inventory;
+  private final ReadFields fields;
+
+  private ReplacedWorkloads(ManifestModel bundle, KafkaCluster cluster, ForeignCluster imported) {
+    this.bundle = bundle;
+    this.cluster = cluster;
+    this.imported = imported;
+    this.inventory = new SourceInventory(bundle.set(), imported.namespace());
+    this.fields = inventory.fields();
+  }
+
+  /** Returns the closing comments for the import of a cluster. */
+  static List<String> remarks(ManifestModel bundle, KafkaCluster cluster, ForeignCluster imported) {
+    return new ReplacedWorkloads(bundle, cluster, imported).remarks();
+  }
+
+  private List<String> remarks() {
+    for (KafkaNode node : cluster.nodes()) {
+      if (node.index() == 0) {
+        markWorkload(node);
+        markVolumes(node);
+      }
+      listVariables(node);
+    }
+    // An object that another program uses as well has to stay.
+    Set<K8sObject> shared = new HashSet<>();
+    List<Workload> own = cluster.workloads();
+    bundle.workloads().stream()
+        .filter(workload -> !own.contains(workload))
+        .forEach(workload -> shared.addAll(supportingObjects(workload)));
+    own.stream()
+        .flatMap(workload -> supportingObjects(workload).stream())
+        .filter(object -> !shared.contains(object))
+        .forEach(this::markSupportingObject);
+    return inventory.remarks();
+  }
+
+  private void markWorkload(KafkaNode node) {
+    Workload workload = node.workload();
+    YamlNode pod = workload.podSpec();
+    YamlNode spec = workload.object().node().at("spec");
+    inventory.replace(workload.object());
+    inventory.consumeMetadata(workload.template());
+    fields.consumeMatching(spec, WORKLOAD);
+    fields.consumeMatching(pod, POD);
+    fields.consumeMatching(node.container().node(), CONTAINER);
+    PodFields.of(pod).keySet().forEach(name -> fields.consume(pod, name));
+    for (String label : K8sObject.texts(spec.at("selector", "matchLabels")).keySet()) {
+      fields.consume(workload.template(), "metadata", "labels", label);
+      fields.consume(workload.object().node(), "metadata", "labels", label);
+    }
+    // kafka.yaml has one image, which comes from the first node.
+    KafkaNode first = cluster.nodes().get(0);
+    if (node.container().image().equals(first.container().image())) {
+      fields.consume(node.container().node(), "image");
+    }
+    if (imported.fields().get("image") instanceof Map<?, ?> image
+        && image.get("pullSecrets") instanceof List<?> secrets) {
+      pod.itemsAt("imagePullSecrets").stream()
+          .filter(secret -> secrets.contains(secret.textAt("name")))
+          .forEach(fields::consume);
+    }
+  }
+
+  private void markVolumes(KafkaNode node) {
+    Workload workload = node.workload();
+    // ConfigMaps are listed as objects.
+    workload.volumes().stream()
+        .filter(volume -> volume.at("configMap") != null)
+        .forEach(fields::consume);
+    Disk disk = imported.nodes().get(cluster.nodes().indexOf(node)).shape().disk();
+    for (YamlNode claim : workload.claimTemplates()) {
+      String name = claim.textAt("metadata", "name");
+      boolean holdsRecords = node.container().mounts().stream()
+          .anyMatch(mount -> mount.volume().equals(name) && node.isDataMount(mount));
+      Optional<String> size = Quantity.parse(
+              claim.textAt("spec", "resources", "requests", "storage"))
+          .map(Quantity::canonical);
+      if (holdsRecords && size.equals(Quantity.parse(disk.size()).map(Quantity::canonical))) {
+        inventory.consumeMetadata(claim);
+        fields.consumeMatching(claim, CLAIM);
+        fields.consume(claim, "spec", "resources", "requests", "storage");
+        if (claim.textAt("spec", "storageClassName").equals(disk.storageClass())) {
+          fields.consume(claim, "spec", "storageClassName");
+        }
+      }
+    }
+  }
+
+  private void listVariables(KafkaNode node) {
+    List<NodeOption> options = node.declared().all().stream()
+        .filter(option -> !WorkloadNodes.IMAGE_ONLY_SETTINGS.contains(option.name()))
+        .toList();
+    node.environment().all().stream()
+        .filter(variable -> !isCarriedOver(variable, options))
+        .forEach(variable -> inventory.leaveOutVariable(variable.name()));
+  }
+
+  /**
+   * Returns whether a ConfigMap key supplies a variable, or is a file of settings that Kafka reads.
+   */
+  private boolean isRead(ConfigKey key) {
+    boolean isVariable = cluster.nodes().stream()
+        .flatMap(node -> node.environment().all().stream())
+        .anyMatch(variable -> variable.valuePlace().equals(key.scalar().place()));
+    List<PropertiesText.Entry> entries =
+        PropertiesText.parse(key.text().orElse("")).entries();
+    return isVariable || cluster.nodes().stream().anyMatch(node -> readsAll(node, key, entries));
+  }
+
+  /** Returns whether a node has every setting of a file, and at least one from that very file. */
+  private static boolean readsAll(
+      KafkaNode node, ConfigKey key, List<PropertiesText.Entry> entries) {
+    List<Optional<NodeOption>> options =
+        entries.stream().map(entry -> node.declared().explicit(entry.key())).toList();
+    Set<Place> lines =
+        entries.stream().map(entry -> key.placeOfLine(entry.line())).collect(Collectors.toSet());
+    return options.stream().allMatch(Optional::isPresent)
+        && options.stream()
+            .flatMap(Optional::stream)
+            .map(NodeOption::keyPlace)
+            .anyMatch(lines::contains);
+  }
+
+  private boolean isCarriedOver(Variable variable, List<NodeOption> options) {
+    String name = variable.name();
+    Optional<String> value = variable.value();
+    boolean describesPod =
+        variable.source() == Variable.Source.POD || variable.source() == Variable.Source.FIELD;
+    boolean isSetting = options.stream()
+        .anyMatch(option -> option.variable().map(Variable::name).equals(Optional.of(name)));
+    // The script itself is listed, so its working variables would add nothing.
+    boolean isLocalToScript =
+        variable.source() == Variable.Source.SCRIPT && !name.endsWith("_OPTS");
+    return describesPod
+        || isLocalToScript
+        || isSetting
+        || switch (name) {
+          case MemoryFields.VARIABLE -> value.filter(MemoryFields::setsOnlyHeap).isPresent();
+          case CreatedTopics.VARIABLE -> value.isPresent();
+          case DeclaredUsers.CLIENT_USERS ->
+            value.isPresent() && !imported.users().isEmpty();
+          default ->
+            name.endsWith("CLUSTER_ID")
+                && value.isPresent()
+                && value.get().equals(imported.fields().get(ForeignCluster.CLUSTER_ID));
+        };
+  }
+
+  /** Returns the objects of a workload that a generated bundle has its own versions of. */
+  private List<K8sObject> supportingObjects(Workload workload) {
+    List<K8sObject> objects = new ArrayList<>();
+    bundle.servicesOf(workload).forEach(service -> objects.add(service.object()));
+    bundle.budgetsOf(workload).forEach(budget -> objects.add(budget.object()));
+    // A policy without a selector protects the whole namespace.
+    bundle.policiesOf(workload).stream()
+        .filter(policy ->
+            !Selector.of(policy.object().node().at("spec", "podSelector")).isEmpty())
+        .forEach(policy -> objects.add(policy.object()));
+    for (Reference reference : Reference.of(workload)) {
+      if (reference.kind().equals("ConfigMap") || reference.use() == Reference.Use.ACCOUNT) {
+        bundle
+            .set()
+            .find(reference.kind(), workload.object().namespace(), reference.name())
+            .ifPresent(objects::add);
+      }
+    }
+    return objects;
+  }
+
+  private void markSupportingObject(K8sObject object) {
+    inventory.replace(object);
+    YamlNode spec = object.node().at("spec");
+    fields.consumeMatching(spec, object.is("Service") ? SERVICE : "selector podSelector");
+    ConfigKey.of(object).values().stream()
+        .filter(this::isRead)
+        .forEach(key -> fields.consume(key.scalar()));
+    if (object.is("Service")) {
+      imported.listeners().forEach(listener -> markExposure(Service.of(object), listener.expose()));
+    }
+  }
+
+  private void markExposure(Service service, Map<String, Object> expose) {
+    if (service.type().equals(expose.get("type"))) {
+      fields.consume(service.object().node(), "spec", "type");
+    }
+    for (Service.Port port : service.ports()) {
+      if (IntStream.concat(IntStream.of(-1), imported.nodes().stream().mapToInt(ForeignNode::id))
+          .anyMatch(id -> ExposeFields.keepsNodePort(expose, id, port.node().textAt("nodePort")))) {
+        fields.consume(port.node(), "nodePort");
+      }
+    }
+  }
+}

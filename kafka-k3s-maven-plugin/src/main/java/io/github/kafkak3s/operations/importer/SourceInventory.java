@@ -1,0 +1,105 @@
+package io.github.kafkak3s.operations.importer;
+
+import io.github.kafkak3s.core.yaml.YamlNode;
+import io.github.kafkak3s.manifests.files.ManifestSet;
+import io.github.kafkak3s.manifests.objects.K8sObject;
+import java.util.ArrayList;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.stream.Collectors;
+
+/**
+ * Writes the closing comments of an imported kafka.yaml, which account for every source object. An
+ * object is listed as left out unless a reader calls {@link #replace}, and a field of a replaced
+ * object is listed unless a reader consumes it. So input that no reader knows is never lost
+ * silently.
+ */
+final class SourceInventory {
+  /** The key path under which comments appear at the end of the file. */
+  static final List<String> END = List.of("");
+
+  /** The fields that identify an object, or that the API server and deployment tools add. */
+  private static final String BOOKKEEPING = "apiVersion kind status";
+
+  private static final String METADATA = """
+      name namespace uid generation resourceVersion selfLink creationTimestamp managedFields \
+      labels/app labels/chart labels/heritage labels/release labels/app\\.kubernetes\\.io.* \
+      labels/helm\\.sh.* labels/io\\.kompose\\..* labels/strimzi\\.io.cluster \
+      annotations/(kubectl|deployment)\\.kubernetes\\.io.* annotations/meta\\.helm\\.sh.* \
+      annotations/checksum.* annotations/kompose\\..*""";
+
+  private final ManifestSet set;
+  private final String namespace;
+  private final ReadFields fields = new ReadFields();
+  private final Set<K8sObject> replaced = new LinkedHashSet<>();
+  private final Set<String> variables = new LinkedHashSet<>();
+  private final Map<String, Long> objectsById;
+
+  /** Creates an inventory for the import of a cluster in the given namespace. */
+  SourceInventory(ManifestSet set, String namespace) {
+    this.set = set;
+    this.namespace = namespace;
+    this.objectsById =
+        set.objects().stream().collect(Collectors.groupingBy(K8sObject::id, Collectors.counting()));
+    set.ofKind("Namespace").stream()
+        .filter(object -> object.name().equals(namespace))
+        .forEach(this::replace);
+  }
+
+  ReadFields fields() {
+    return fields;
+  }
+
+  /** Records that kafka.yaml takes the place of an object. */
+  void replace(K8sObject object) {
+    replaced.add(object);
+    fields.consumeMatching(object.node(), BOOKKEEPING);
+    consumeMetadata(object.node());
+  }
+
+  /** Consumes the metadata of an object or template that users do not set themselves. */
+  void consumeMetadata(YamlNode owner) {
+    fields.consumeMatching(owner.at("metadata"), METADATA);
+  }
+
+  /** Records an environment variable of Kafka that is not carried over. */
+  void leaveOutVariable(String name) {
+    variables.add(name);
+  }
+
+  /** Returns the comments. Call this method after all readers have finished. */
+  List<String> remarks() {
+    List<String> remarks = new ArrayList<>();
+    add("Replaced by this file", replaced.stream().map(this::name).toList(), remarks);
+    for (K8sObject object : replaced) {
+      List<String> unread = fields.unread(object.node()).stream()
+          .map(path -> path.replaceFirst("^spec\\.(template\\.(spec\\.)?)?", ""))
+          .toList();
+      add("Not carried over from " + name(object), unread, remarks);
+    }
+    add("Variables that are not carried over", List.copyOf(variables), remarks);
+    List<String> others = set.objects().stream()
+        .filter(object -> !replaced.contains(object))
+        .map(this::name)
+        .toList();
+    add("Not in here", others, remarks);
+    return remarks;
+  }
+
+  private static void add(String heading, List<String> items, List<String> remarks) {
+    if (!items.isEmpty()) {
+      remarks.add(heading + ": " + String.join(", ", items) + ".");
+    }
+  }
+
+  /** Returns the kind and name, and the namespace or location if they are needed to find it. */
+  private String name(K8sObject object) {
+    return object.displayName()
+        + (K8sObject.maybeSameNamespace(object.namespace(), namespace)
+            ? ""
+            : " in " + object.namespace())
+        + (objectsById.getOrDefault(object.id(), 1L) > 1 ? " (" + object.place() + ")" : "");
+  }
+}

@@ -1,0 +1,91 @@
+package io.github.kafkak3s.operations.importer;
+
+import io.github.kafkak3s.core.diagnostics.Place;
+import io.github.kafkak3s.core.kafka.OptionCatalogues;
+import io.github.kafkak3s.core.yaml.YamlNode;
+import io.github.kafkak3s.core.yaml.YamlScalar;
+import io.github.kafkak3s.manifests.LintContext;
+import io.github.kafkak3s.manifests.ManifestModel;
+import io.github.kafkak3s.manifests.files.ManifestSet;
+import io.github.kafkak3s.manifests.objects.K8sObject;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Set;
+import java.util.TreeSet;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/** Finds the Kafka clusters in a directory tree of manifests. */
+public final class SourceTree {
+  private SourceTree() {}
+
+  /**
+   * Returns the Kafka clusters. If only one directory has Kafka, the objects of all other
+   * directories count as its own, so that topics and users are found wherever they are kept.
+   *
+   * @param directories the manifests of each directory or Kustomize overlay
+   */
+  public static List<ForeignCluster> clusters(
+      List<ManifestSet> directories, OptionCatalogues catalogues) {
+    List<ManifestModel> withKafka = directories.stream()
+        .map(set -> ManifestModel.of(set, LintContext.NONE, catalogues))
+        .filter(model -> !model.clusters().isEmpty() || StrimziClusters.hasKafka(model.set()))
+        .toList();
+    if (withKafka.size() == 1 && directories.size() > 1) {
+      ManifestSet merged = merge(withKafka.get(0).set(), directories);
+      withKafka = List.of(ManifestModel.of(merged, LintContext.NONE, catalogues));
+    }
+    List<ForeignCluster> clusters = new ArrayList<>();
+    for (ManifestModel model : withKafka) {
+      ManifestSet set = model.set();
+      List<String> remarks = unreadInput(set, directories);
+      Stream.concat(WorkloadClusters.read(model).stream(), StrimziClusters.read(set).stream())
+          .map(cluster -> cluster.withClosingRemarks(remarks))
+          // Overlays share the resource of their base, so identify them by directory.
+          .map(cluster ->
+              set.kustomizations().isEmpty() ? cluster : cluster.withLocation(set.directory()))
+          .forEach(clusters::add);
+    }
+    return clusters;
+  }
+
+  /** Adds the objects of other directories, unless the set has an object of the same name. */
+  private static ManifestSet merge(ManifestSet own, List<ManifestSet> directories) {
+    List<K8sObject> objects = new ArrayList<>(own.objects());
+    directories.stream()
+        .flatMap(set -> set.objects().stream())
+        .filter(
+            object -> own.find(object.kind(), object.namespace(), object.name()).isEmpty())
+        .distinct()
+        .forEach(objects::add);
+    return new ManifestSet(
+        own.directory(),
+        own.texts(),
+        objects,
+        own.otherDocuments(),
+        own.kustomizations(),
+        own.kustomized(),
+        own.sharedFiles());
+  }
+
+  /** Returns comments about the input that did not become an object of the imported set. */
+  private static List<String> unreadInput(ManifestSet imported, List<ManifestSet> directories) {
+    Set<Place> read = imported.objects().stream().map(K8sObject::place).collect(Collectors.toSet());
+    Set<String> files = new TreeSet<>();
+    for (ManifestSet set : directories) {
+      set.written().stream()
+          .filter(object -> !read.contains(object.place()))
+          .forEach(object -> files.add(object.file()));
+      set.otherDocuments().stream()
+          .filter(document -> !(document instanceof YamlScalar scalar && scalar.isNull()))
+          .map(YamlNode::file)
+          .forEach(files::add);
+    }
+    List<String> remarks = new ArrayList<>();
+    if (!files.isEmpty()) {
+      remarks.add("Files with content that was not imported: " + String.join(", ", files) + ".");
+    }
+    imported.kustomized().unresolved().forEach(gap -> remarks.add(WorkloadClusters.describe(gap)));
+    return remarks;
+  }
+}

@@ -1,0 +1,271 @@
+package io.github.kafkak3s.mojo;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import io.github.kafkak3s.CaseFiles;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import org.apache.maven.plugin.MojoFailureException;
+import org.apache.maven.plugin.logging.SystemStreamLog;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+/** Tests how {@code init} reports addresses, objects and values that kafka.yaml does not keep. */
+class ImportOmissionsTest {
+  private static final String VOTERS =
+      "{name: KAFKA_CONTROLLER_QUORUM_VOTERS, value: \"1@localhost:9093\"}";
+  private static final String CONTROLLER_NAMES =
+      "        - {name: KAFKA_CONTROLLER_LISTENER_NAMES, value: CONTROLLER}\n";
+
+  @TempDir
+  private Path directory;
+
+  @ParameterizedTest
+  @CsvSource(
+      delimiter = '|',
+      value = {
+        "clients | ports: [{port: 9092}]                    | clients:9092",
+        "pods    | clusterIP: None, ports: [{port: 9092}]   | pods:9092",
+        "outside | type: LoadBalancer, ports: [{port: 9092}] | outside:9092",
+        "events-bootstrap | ports: [{port: 80, targetPort: 9092}] | events-bootstrap:80"
+      })
+  void namesServiceAddressesThatEnd(String name, String spec, String address) throws Exception {
+    write(
+        "kafka.yaml",
+        oneNode() + object("v1", "Service", name, "spec: {selector: {app: events}, " + spec + "}"));
+    assertContains("has no Service for " + address + ". Point clients to events-bootstrap:9092.");
+  }
+
+  @Test
+  void doesNotReportAddressThatStays() throws Exception {
+    write("kafka.yaml", oneNode());
+    assertFalse(imported().contains("has no Service for"));
+  }
+
+  @ParameterizedTest
+  @CsvSource({
+    "v1, ConfigMap",
+    "v1, ServiceAccount",
+    "v1, PersistentVolumeClaim",
+    "v1, Namespace",
+    "policy/v1, PodDisruptionBudget",
+    "storage.k8s.io/v1, StorageClass",
+    "kafka.strimzi.io/v1, KafkaTopic"
+  })
+  void listsObjectsOfOtherPrograms(String version, String kind) throws Exception {
+    for (String kafka : List.of(oneNode(), strimzi())) {
+      write("kafka.yaml", kafka + object(version, kind, "clerk", ""));
+      assertContains("Not in here: " + kind + " clerk.");
+    }
+  }
+
+  @Test
+  void keepsConfigMapThatAnotherProgramShares() throws Exception {
+    String envFrom = "envFrom: [{configMapRef: {name: common}}]";
+    write(
+        "kafka.yaml",
+        oneNode().replace("env:\n", envFrom + "\n        env:\n")
+            + object(
+                "v1", "ConfigMap", "common", "data: {KAFKA_NUM_PARTITIONS: '5', REGION: north}")
+            + object(
+                "v1",
+                "Pod",
+                "clerk",
+                "spec: {containers: [{name: clerk, image: clerk, " + envFrom + "}]}"));
+    assertContains(
+        "num.partitions: 5",
+        "Variables that are not carried over: REGION.",
+        "Not in here: ConfigMap common, Pod clerk.");
+  }
+
+  @ParameterizedTest
+  @CsvSource(
+      delimiter = '|',
+      value = {
+        "--partitions $SPLIT                       | --partitions",
+        "--partitions=$(nproc)                     | --partitions",
+        "--replication-factor $COPIES              | --replication-factor",
+        "--config retention.ms=$KEEP               | --config",
+        "--config retention.ms=${DAYS}000          | --config",
+        "--replica-assignment 1,1,1                | --replica-assignment",
+        "--partitions 3 $MORE                      | further arguments",
+        "--if-not-exists $MORE                     | further arguments"
+      })
+  void reportsTopicArgumentsThatCannotBeEvaluated(String arguments, String named) throws Exception {
+    write("kafka.yaml", oneNode() + topicJob("topics", arguments));
+    assertContains("please compare: " + named + " of the topic crossings");
+  }
+
+  @Test
+  void keepsFirstDefinitionOfTopicAndReportsSecond() throws Exception {
+    write(
+        "kafka.yaml",
+        oneNode() + topicJob("a", "--partitions 3") + topicJob("b", "--partitions 1"));
+    assertContains(
+        "crossings: {partitions: 3}", "a second definition of crossings, {partitions: 1}");
+  }
+
+  @ParameterizedTest
+  @CsvSource({
+    "broker/kafka.yaml, topics.yaml",
+    "kafka.yaml, jobs/topics.yaml",
+    "infra/kafka/kafka.yaml, apps/shop/topics.yaml"
+  })
+  void importsTopicsFromOtherDirectories(String kafka, String topics) throws Exception {
+    write(kafka, oneNode());
+    write(topics, topicJob("lay-topics", "--partitions 6"));
+    assertContains("crossings: {partitions: 6}", "Not in here: Job lay-topics.");
+  }
+
+  @Test
+  void importsStrimziTopicsFromOtherDirectories() throws Exception {
+    write("cluster/kafka.yaml", strimzi());
+    write("topics/crossings.yaml", """
+        apiVersion: kafka.strimzi.io/v1
+        kind: KafkaTopic
+        metadata: {name: crossings, labels: {strimzi.io/cluster: kafka}}
+        spec: {partitions: 6}
+        """);
+    assertContains("crossings: {partitions: 6}");
+  }
+
+  @Test
+  void listsFilesThatWereNotImported() throws Exception {
+    write("dev/kafka.yaml", oneNode().replace("events", "other"));
+    write("prod/kafka.yaml", oneNode());
+    write("prod/values.yaml", "topics: [crossings]\n");
+    write("prod/broken.yaml", "a: [\n");
+    write("jobs/topics.yaml", topicJob("lay-topics", "--partitions 6"));
+    String text = imported("events");
+    assertTrue(
+        text.contains("not imported: dev/kafka.yaml, jobs/topics.yaml, prod/values.yaml."), text);
+    assertTrue(text.contains("Could not be read: prod/broken.yaml"), text);
+  }
+
+  @ParameterizedTest
+  @CsvSource(
+      delimiter = '|',
+      value = {
+        "CONTROLLER: | VOTE:",
+        "9093       | 29093",
+        "{name: KAFKA_PROCESS_ROLES, value: \"broker,controller\"} | {name: TZ, value: UTC}",
+        VOTERS + "  | {name: KAFKA_CONTROLLER_QUORUM_BOOTSTRAP_SERVERS, value: \"localhost:9093\"}"
+      })
+  void doesNotOfferQuorumPortToClients(String written, String other) throws Exception {
+    assertTrue(oneNode().contains(CONTROLLER_NAMES) && oneNode().contains(written));
+    write("kafka.yaml", oneNode().replace(CONTROLLER_NAMES, "").replace(written, other));
+    String text = imported();
+    assertFalse(text.contains("9093"), text);
+  }
+
+  @ParameterizedTest
+  @CsvSource({
+    "0.41.0-kafka-3.7.0, 3.9., true",
+    "latest-kafka-4.0.0, 4.0.0, false",
+    "1.0.0-kafka-4.1.0-arm64, 4.1.0, false",
+    "kafka_2.13-3.9.1, 3.9.1, false",
+    "nightly, 4., true"
+  })
+  void readsReleaseAnywhereInTag(String tag, String release, boolean mayDiffer) throws Exception {
+    write("kafka.yaml", oneNode().replace("apache/kafka:4.1.1", "quay.io/strimzi/kafka:" + tag));
+    String text = imported();
+    assertTrue(text.contains("version: " + release), text);
+    assertEquals(mayDiffer, text.contains("may differ from the old one"), text);
+  }
+
+  @ParameterizedTest
+  @CsvSource(
+      delimiter = '|',
+      value = {
+        "KAFKA_METRIC_REPORTERS | ''                    | metric.reporters (its value is empty)",
+        "KAFKA_HEAP_OPTS        | -Xmx1g -XX:+UseZGC    | not carried over: KAFKA_HEAP_OPTS.",
+        "OTEL_SERVICE_NAME      | kafka                 | not carried over: OTEL_SERVICE_NAME."
+      })
+  void listsVariablesThatAreNotFullyCarriedOver(String name, String value, String comment)
+      throws Exception {
+    String variable = "\n        - {name: %s, value: '%s'}".formatted(name, value);
+    write("kafka.yaml", oneNode().replace(VOTERS, VOTERS + variable));
+    assertContains(comment);
+  }
+
+  /** Each row changes the manifest in a way that is common for Bitnami's image. */
+  @ParameterizedTest
+  @CsvSource(
+      delimiter = '|',
+      value = {
+        "KAFKA_CFG_NODE_ID      | KAFKA_NODE_ID",
+        "KAFKA_KRAFT_CLUSTER_ID | KAFKA_CLUSTER_ID",
+        "env:                   | env:\\n            - {name: KAFKA_OFFSETS_TOPIC_REPLICATION_FACTOR, value: '1'}",
+        "env:                   | env:\\n            - {name: KAFKA_CONTROLLER_LISTENER_NAMES, value: CONTROLLER}",
+        "env:                   | command: [sh, -c, exec /entrypoint.sh /run.sh]\\n          env:",
+        "(?s)env:(.*)/bitnami/kafka | env:\\n            - {name: KAFKA_CFG_LOG_DIRS, value: /srv/data}$1/srv",
+        "/bitnami/kafka         | /bitnami/kafka/"
+      })
+  void mirroredBitnamiImageKeepsItsVolumes(String pattern, String replacement) throws Exception {
+    String manifests = Files.readString(CaseFiles.group("lint/bases").resolve("bitnami.yaml"))
+        .replaceFirst(pattern, replacement.replace("\\n", "\n"));
+    for (String image :
+        List.of("bitnamilegacy/kafka", "registry.lan/mirror/kafka", "registry.lan/queue")) {
+      write("kafka.yaml", manifests.replace("bitnamilegacy/kafka", image));
+      assertContains("it reuses the disks", "logDir: data", "runAsUser: 1001", "size: 8Gi");
+    }
+  }
+
+  private static String oneNode() throws IOException {
+    return Files.readString(CaseFiles.group("lint/bases").resolve("one-node.yaml"));
+  }
+
+  private static String strimzi() throws IOException {
+    return Files.readString(CaseFiles.group("import").resolve("strimzi-jbod/old.yaml"));
+  }
+
+  private static String object(String version, String kind, String name, String body) {
+    return "---\napiVersion: %s\nkind: %s\nmetadata: {name: %s}\n%s\n"
+        .formatted(version, kind, name, body);
+  }
+
+  private static String topicJob(String name, String arguments) {
+    return object("batch/v1", "Job", name, """
+        spec:
+          template:
+            spec:
+              containers:
+              - name: topics
+                image: apache/kafka:4.1.1
+                command:
+                - sh
+                - -c
+                - kafka-topics.sh --bootstrap-server events:9092 --create --topic crossings %s\
+        """.formatted(arguments));
+  }
+
+  private void write(String name, String text) throws IOException {
+    Files.createDirectories(directory.resolve(name).getParent());
+    Files.writeString(directory.resolve(name), text);
+  }
+
+  private void assertContains(String... parts) throws MojoFailureException {
+    String text = imported();
+    for (String part : parts) {
+      assertTrue(text.contains(part), () -> part + " is missing from " + text);
+    }
+  }
+
+  private String imported() throws MojoFailureException {
+    return imported(null);
+  }
+
+  /** Returns the imported kafka.yaml as a single line, without comment markers. */
+  private String imported(String cluster) throws MojoFailureException {
+    ProjectPaths paths = new ProjectPaths(directory, directory);
+    return new ImportTask(new SystemStreamLog(), paths, directory.resolve("new.yaml"))
+        .text(directory, cluster)
+        .replaceAll("\\s+(# )?", " ");
+  }
+}

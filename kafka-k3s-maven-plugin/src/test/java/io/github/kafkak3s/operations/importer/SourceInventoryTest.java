@@ -1,0 +1,175 @@
+package io.github.kafkak3s.operations.importer;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.DynamicTest.dynamicTest;
+
+import io.github.kafkak3s.CaseFiles;
+import io.github.kafkak3s.core.diagnostics.Findings;
+import io.github.kafkak3s.core.kafka.OptionCatalogues;
+import io.github.kafkak3s.core.yaml.JsonWriter;
+import io.github.kafkak3s.core.yaml.YamlTrees;
+import io.github.kafkak3s.manifests.files.ManifestSet;
+import io.github.kafkak3s.manifests.files.Manifests;
+import io.github.kafkak3s.manifests.objects.K8sObject;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.regex.Pattern;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.DynamicTest;
+import org.junit.jupiter.api.TestFactory;
+
+/**
+ * Checks, for every import case, that no object or value is dropped silently. A comment must name
+ * each object. A comment must also name each value of a replaced object, or else changing the value
+ * must change the result of the import.
+ */
+class SourceInventoryTest {
+  /**
+   * Matches the values that have no meaning once the plugin generates the objects: references
+   * between objects, and the bookkeeping of the API server and deployment tools.
+   */
+  private static final Pattern WIRING = Pattern.compile(String.join(
+      "|",
+      "(.*\\.)?(apiVersion|kind|serviceName|broker|hostname|subdomain|publishNotReadyAddresses|clusterIP)",
+      "(.*\\.)?(status|selector|podSelector|volumeMounts|valueFrom|envFrom|configMap)[.\\[].*",
+      "(.*\\.)?metadata\\.(name|namespace|generation|resourceVersion|uid|creationTimestamp)",
+      ".*labels\\.(app|app\\.kubernetes\\.io/.*|helm\\.sh/.*|io\\.kompose\\..*)",
+      ".*annotations\\.(kubectl\\.kubernetes\\.io/|checksum/|kompose\\.).*",
+      ".*\\.ports\\[.*\\]\\.(name|containerPort|targetPort|protocol)",
+      ".*\\.ports\\[(.*controller|9093)\\]\\.port",
+      // These listeners use client certificates, which imply TLS.
+      ".*\\.listeners\\[(tls|nodes)\\]\\.tls",
+      ".*\\.(containers|volumes)\\[[^\\]]*\\]\\.name"));
+
+  private final OptionCatalogues catalogues = new OptionCatalogues();
+
+  /** A scalar of an object, and a copy of the object in which it has another value. */
+  private record Mutation(String path, Object changed) {}
+
+  @TestFactory
+  Stream<DynamicTest> everyObjectAndValueIsCarriedOverOrListed() throws IOException {
+    List<Path> cases = new ArrayList<>(CaseFiles.cases("lint/foreign"));
+    cases.addAll(CaseFiles.cases("import"));
+    cases.add(CaseFiles.group("lint/seed").resolve("manifests"));
+    return cases.stream()
+        .map(each -> dynamicTest(
+            each.getFileName().toString(),
+            () -> Manifests.read(each, "", new Findings()).forEach(this::check)));
+  }
+
+  private void check(ManifestSet set) {
+    Map<String, String> files = new LinkedHashMap<>();
+    for (K8sObject object : set.objects()) {
+      files.put(file(set, object), JsonWriter.write(YamlTrees.inOrder(object.node())));
+    }
+    List<ForeignCluster> clusters = read(files);
+    assertFalse(clusters.isEmpty());
+    List<String> dropped = new ArrayList<>();
+    for (ForeignCluster cluster : clusters) {
+      for (K8sObject object : set.objects()) {
+        if (!comments(cluster, "").contains(object.displayName())) {
+          dropped.add(object.displayName());
+        }
+        if (isReplaced(object, cluster)) {
+          for (Mutation mutation : mutations("", YamlTrees.inOrder(object.node()))) {
+            if (WIRING.matcher(mutation.path()).matches()
+                || isListed(mutation.path(), object, cluster)) {
+              continue;
+            }
+            Map<String, String> changed = new LinkedHashMap<>(files);
+            changed.put(file(set, object), JsonWriter.write(mutation.changed()));
+            if (read(changed).contains(cluster)) {
+              dropped.add(object.displayName() + ": " + mutation.path());
+            }
+          }
+        }
+      }
+    }
+    assertEquals("", String.join("\n", dropped));
+  }
+
+  private static String file(ManifestSet set, K8sObject object) {
+    return set.objects().indexOf(object) + 100 + ".yaml";
+  }
+
+  private List<ForeignCluster> read(Map<String, String> files) {
+    return SourceTree.clusters(List.of(Manifests.parse("", files, new Findings())), catalogues);
+  }
+
+  private static boolean isReplaced(K8sObject object, ForeignCluster cluster) {
+    return K8sObject.maybeSameNamespace(object.namespace(), cluster.namespace())
+        && items(comments(cluster, "Replaced by this file")).contains(object.displayName());
+  }
+
+  /** Returns whether a comment names a field, one of its parents, or its variable or listener. */
+  private static boolean isListed(String path, K8sObject object, ForeignCluster cluster) {
+    String relative = path.replaceFirst("^spec\\.(template\\.(spec\\.)?)?", "");
+    String name =
+        path.replaceFirst("^data\\.(.*)|.*\\.(?:env|listeners)\\[(\\w+)\\]\\.\\w+", "$1$2");
+    String comments = comments(cluster, path.contains(".listeners[") ? "Left out" : "");
+    return items(comments(cluster, "Not carried over from " + object.displayName() + ":")).stream()
+            .anyMatch(field -> (relative + ".").matches(Pattern.quote(field) + "[.\\[].*"))
+        || !name.equals(path) && (comments.contains(name) || isNamedSetting(name, cluster));
+  }
+
+  /** Returns whether a variable stands for a setting that is left out or generated anew. */
+  private static boolean isNamedSetting(String variable, ForeignCluster cluster) {
+    Pattern setting = Pattern.compile(
+        variable.replaceFirst("^KAFKA_(CFG_)?", "").replaceAll("_+", "."),
+        Pattern.CASE_INSENSITIVE);
+    return setting.matcher(comments(cluster, "Left out")).find()
+        || cluster.nodes().get(0).replacedOptions().stream().anyMatch(setting.asMatchPredicate());
+  }
+
+  private static String comments(ForeignCluster cluster, String prefix) {
+    return cluster.remarks().values().stream()
+        .flatMap(List::stream)
+        .filter(comment -> comment.startsWith(prefix))
+        .collect(Collectors.joining("\n"));
+  }
+
+  private static List<String> items(String comment) {
+    return List.of(comment.replaceFirst("^[^:]*: (.*)\\.$", "$1").split(", ", -1));
+  }
+
+  /** Returns one mutation for each scalar in a YAML tree. */
+  private static List<Mutation> mutations(String path, Object tree) {
+    List<Mutation> mutations = new ArrayList<>();
+    if (tree instanceof Map<?, ?> map) {
+      map.forEach((key, value) -> {
+        for (Mutation inner :
+            mutations(path.isEmpty() ? key.toString() : path + "." + key, value)) {
+          Map<Object, Object> copy = new LinkedHashMap<>(map);
+          copy.put(key, inner.changed());
+          mutations.add(new Mutation(inner.path(), copy));
+        }
+      });
+    } else if (tree instanceof List<?> list) {
+      for (int i = 0; i < list.size(); i++) {
+        Object name = Stream.of(
+                YamlTrees.at(list.get(i), "name"), YamlTrees.at(list.get(i), "metadata", "name"), i)
+            .filter(each -> each != null)
+            .findFirst()
+            .orElseThrow();
+        for (Mutation inner : mutations(path + "[" + name + "]", list.get(i))) {
+          List<Object> copy = new ArrayList<>(list);
+          copy.set(i, inner.changed());
+          mutations.add(new Mutation(inner.path(), copy));
+        }
+      }
+    } else if (tree instanceof Boolean flag) {
+      mutations.add(new Mutation(path, !flag));
+    } else if (tree instanceof Long number) {
+      mutations.add(new Mutation(path, number + 1));
+    } else if (tree != null) {
+      mutations.add(new Mutation(path, "1" + tree + "1"));
+    }
+    return mutations;
+  }
+}
