@@ -10,7 +10,7 @@
   </parent>
   <artifactId>companions</artifactId>
   <packaging>pom</packaging>
-  <!-- Kafka Streams, and Kafka Connect with the connectors of files, as in the image of the release. -->
+  <!-- Kafka Streams, MirrorMaker 2, and Kafka Connect with the file connectors, as in the image of the release. -->
   <dependencies>
     <dependency>
       <groupId>org.apache.kafka</groupId>
@@ -20,6 +20,11 @@
     <dependency>
       <groupId>org.apache.kafka</groupId>
       <artifactId>connect-runtime</artifactId>
+      <version>4.3.1</version>
+    </dependency>
+    <dependency>
+      <groupId>org.apache.kafka</groupId>
+      <artifactId>connect-mirror</artifactId>
       <version>4.3.1</version>
     </dependency>
     <dependency>

@@ -20,6 +20,7 @@ import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
@@ -105,6 +106,17 @@ class DocsExamplesTest {
   void ecosystemToolExamplesHaveNoWarningsOrErrors() throws IOException {
     Map<String, String> files = PageFiles.ofEcosystemTools();
     assertTrue(files.size() > 4, files.keySet()::toString);
+    assertNoWarningsOrErrors(files);
+  }
+
+  @Test
+  void migrationExampleHasNoWarningsOrErrors() throws IOException {
+    Map<String, String> files = PageFiles.of(ROOT.resolve("docs/migrating.md"));
+    assertEquals(Set.of("kafka.yaml", "apps/mirror.yaml"), files.keySet());
+    assertNoWarningsOrErrors(files);
+  }
+
+  private void assertNoWarningsOrErrors(Map<String, String> files) throws IOException {
     CaseFiles.replace(directory, files);
     Findings findings = new Findings();
     LintReport report = lint(files.get("kafka.yaml"), findings, ListedRule.all());

@@ -257,6 +257,9 @@ final class SecurityResolver {
         .ifPresent(id -> permissions.addAll(StreamsAndConnectAcls.ofStreams(id.value())));
     spec.find(UserSpec.CONNECT)
         .ifPresent(id -> permissions.addAll(StreamsAndConnectAcls.ofConnect(id.value())));
+    spec.find(UserSpec.MIRROR_FROM)
+        .ifPresent(alias -> permissions.addAll(StreamsAndConnectAcls.ofMirrorMaker(
+            alias.value(), Located.values(spec.value(UserSpec.WRITES)))));
     for (UserSpec.Acl acl : Located.values(spec.value(UserSpec.ACLS))) {
       Resource resource = acl.value(UserSpec.Acl.RESOURCE);
       for (Located<UserSpec.Operation> operation : acl.value(UserSpec.Acl.OPERATIONS)) {

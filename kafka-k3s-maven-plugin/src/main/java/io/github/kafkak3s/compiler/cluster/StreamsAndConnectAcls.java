@@ -6,7 +6,8 @@ import java.util.List;
 
 /**
  * The ACLs that Kafka Streams and Kafka Connect need internally, including for exactly-once
- * processing. Application topics are not covered. Read, write and delete imply describe.
+ * processing, and those of MirrorMaker 2, which runs on Connect. Application topics are not
+ * covered. Read, write and delete imply describe.
  */
 final class StreamsAndConnectAcls {
   private static final String TOPIC = "topic";
@@ -46,6 +47,30 @@ final class StreamsAndConnectAcls {
     permissions.add(new Permission("read", GROUP, "connect-*"));
     permissions.add(new Permission("write", TRANSACTIONAL_ID, "connect-cluster-" + groupId));
     permissions.add(new Permission("write", TRANSACTIONAL_ID, groupId + "-*"));
+    return permissions;
+  }
+
+  /**
+   * Returns the ACLs that a dedicated MirrorMaker 2 needs in its target cluster, if it keeps its
+   * offset syncs there.
+   *
+   * @param source the alias of the source cluster
+   * @param topics the copied topics, which it must be allowed to read to commit group offsets
+   */
+  static List<Permission> ofMirrorMaker(String source, List<String> topics) {
+    List<String> internal = new ArrayList<>();
+    for (String purpose : List.of("configs", "offsets", "status", "offset-syncs")) {
+      internal.add("mm2-" + purpose + "." + source + ".internal");
+    }
+    internal.add(source + ".checkpoints.internal");
+    List<Permission> permissions = new ArrayList<>();
+    for (String topic : internal) {
+      for (String operation : List.of("create", "read", "write", "describe-configs")) {
+        permissions.add(new Permission(operation, TOPIC, topic));
+      }
+    }
+    permissions.add(new Permission("read", GROUP, source + "-mm2"));
+    topics.forEach(topic -> permissions.add(new Permission("read", TOPIC, topic)));
     return permissions;
   }
 

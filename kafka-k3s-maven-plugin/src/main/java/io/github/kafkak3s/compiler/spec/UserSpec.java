@@ -60,6 +60,17 @@ public final class UserSpec extends Fields<UserSpec> {
       "The `group.id` of Kafka Connect workers. Grants access to that group, sink connector"
           + " groups, transactional ids, and the topics `<group.id>-configs`, `-offsets` and"
           + " `-status`. List the connectors' topics under `reads` and `writes`.");
+  public static final Field<UserSpec, String> MIRROR_FROM = SHAPE.optional(
+      "mirrorFrom",
+      Types.name(
+          "a cluster alias",
+          "letters, digits, '_' and '-', at most 200 characters",
+          "[A-Za-z0-9_-]+",
+          200),
+      "none",
+      "The alias of the cluster that MirrorMaker 2 copies from. Grants access to MirrorMaker's"
+          + " group and internal topics, and read access to the topics in `writes`. List the"
+          + " topics to copy under `writes`, and the consumer groups under `groups`.");
   public static final Field<UserSpec, List<Located<Acl>>> ACLS = SHAPE.optional(
       "acls",
       Types.listOf(Acl.SHAPE),

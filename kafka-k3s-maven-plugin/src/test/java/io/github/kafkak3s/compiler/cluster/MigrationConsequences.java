@@ -1,0 +1,201 @@
+package io.github.kafkak3s.compiler.cluster;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertNotEquals;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import io.github.kafkak3s.CaseFiles;
+import io.github.kafkak3s.PageFiles;
+import io.github.kafkak3s.lab.EmittedCluster;
+import io.github.kafkak3s.lab.LabBundles;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.StandardOpenOption;
+import java.util.ArrayDeque;
+import java.util.ArrayList;
+import java.util.Deque;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Properties;
+import java.util.Set;
+import java.util.TreeSet;
+import java.util.concurrent.TimeUnit;
+import java.util.function.Predicate;
+import org.junit.jupiter.api.Test;
+
+/**
+ * Follows docs/migrating.md between two clusters, with the page's own files and all its
+ * {@code kubectl} commands. {@link #run} carries out each command on local processes.
+ */
+class MigrationConsequences {
+  private static final Path PAGE = CaseFiles.repository().resolve("docs/migrating.md");
+  private static final String KUBECTL = "kubectl -n kafka ";
+  private static final String CAUGHT_UP = "caught up: 4 partitions";
+
+  /** The old cluster. Its user {@code mirror} has exactly the permissions that the page lists. */
+  private static final String OLD = """
+      apiVersion: kafka-k3s/v1
+      kind: KafkaCluster
+      metadata: {name: old}
+      spec:
+        version: 4.3.1
+        nodePools: {old: {replicas: 1, storage: {size: 10Gi}}}
+        tls: {secret: old-tls}
+        authentication: scram-sha-512
+        topics:
+          orders: {partitions: 3}
+          scans.raw: {partitions: 1, config: {max.message.bytes: 4194304}}
+        users:
+          shop: {superUser: true}
+          mirror:
+            acls:
+              - {operations: [read, describe-configs], resource: topic, name: orders}
+              - {operations: [read, describe-configs], resource: topic, name: scans.raw}
+              - {operations: [describe], resource: group, name: billing}
+              - {operations: [describe], resource: transactional-id}
+      """;
+
+  private final Map<String, Path> secrets = new HashMap<>();
+  private Path oldProperties;
+  private MirrorPod mirror;
+
+  @Test
+  void migrationSkipsNoRecordAndCopiesNoAbortedRecord() throws Exception {
+    Map<String, String> files = PageFiles.of(PAGE);
+    String kafkaYaml = files
+        .get("kafka.yaml")
+        .replace("replicas: 3", "replicas: 1")
+        .replace("  extraManifests: [apps/mirror.yaml]\n", "    audit: {superUser: true}\n");
+    // Forget the topic's size limit at first, so that copying stalls.
+    String tooStrict = kafkaYaml.replace(", config: {max.message.bytes: 4194304}", "");
+    assertNotEquals(kafkaYaml, tooStrict);
+    try (EmittedCluster old = EmittedCluster.of(LabBundles.RELEASE, OLD);
+        EmittedCluster fresh = EmittedCluster.of(LabBundles.RELEASE, tooStrict)) {
+      Files.write(hosts(fresh), Files.readAllLines(hosts(old)), StandardOpenOption.APPEND);
+      for (EmittedCluster cluster : List.of(old, fresh)) {
+        cluster.boot();
+        cluster.provision();
+      }
+      oldProperties = old.client("old-user-mirror");
+      secrets.put("kafka-user-mirror", fresh.client("kafka-user-mirror"));
+      mirror = new MirrorPod(fresh.machine(), files.get("apps/mirror.yaml"));
+      Set<String> committed = new TreeSet<>(client(old, "old-user-shop", "produce", "before"));
+
+      Deque<String> start = commands("Start copying");
+      run(start.remove());
+      await(start.remove(), output -> output.contains(CAUGHT_UP));
+      assertTrue(mirror.isReady());
+      Set<String> billed = new TreeSet<>(client(old, "old-user-shop", "consume", "billing"));
+
+      committed.addAll(client(old, "old-user-shop", "produce-large", "scan"));
+      committed.addAll(client(old, "old-user-shop", "produce", "stalled"));
+      Deque<String> stalled = commands("If copying stalls");
+      await(stalled.remove(), log -> log.contains("RecordTooLargeException"));
+      assertFalse(mirror.isReady());
+      assertTrue(mirror.isRunning());
+      fresh.change(kafkaYaml);
+      fresh.provision();
+      run(stalled.remove());
+      committed.addAll(client(old, "old-user-shop", "produce", "last"));
+
+      Deque<String> cutOver = commands("Cut over");
+      await(cutOver.remove(), output -> output.contains("shop") && !output.contains("Ongoing"));
+      billed.addAll(client(old, "old-user-shop", "consume", "billing"));
+      await(cutOver.remove(), MigrationConsequences::showsNoLag);
+      await(cutOver.remove(), output -> output.contains(CAUGHT_UP));
+      await(cutOver.remove(), MigrationConsequences::showsNoLag);
+      run(cutOver.remove());
+      assertTrue(start.isEmpty() && stalled.isEmpty() && cutOver.isEmpty());
+
+      List<String> copied = client(fresh, "kafka-user-audit", "consume", "audit");
+      assertEquals(committed, new TreeSet<>(copied));
+      assertEquals(committed, billed);
+      // The group continues exactly where it stopped: it reads the new records and no others.
+      Set<String> added = new TreeSet<>(client(fresh, "kafka-user-audit", "produce", "after"));
+      assertEquals(added, new TreeSet<>(client(fresh, "kafka-user-billing", "consume", "billing")));
+      System.out.printf("%s records committed, %s copied%n", committed.size(), copied.size());
+    }
+  }
+
+  private static Path hosts(EmittedCluster cluster) {
+    return cluster.machine().directory().resolve("hosts");
+  }
+
+  /** Returns the arguments of the {@code kubectl} commands in a section of the page. */
+  private static Deque<String> commands(String heading) throws IOException {
+    return new ArrayDeque<>(Files.readAllLines(PAGE).stream()
+        .dropWhile(line -> !line.equals("## " + heading))
+        .skip(1)
+        .takeWhile(line -> !line.startsWith("## "))
+        .map(String::strip)
+        .filter(line -> line.startsWith(KUBECTL))
+        .map(line -> line.substring(KUBECTL.length()))
+        .toList());
+  }
+
+  private String run(String command) throws IOException, InterruptedException {
+    String exec = "exec deployment/mirror -- ";
+    if (command.startsWith(exec)) {
+      Properties old = new Properties();
+      try (var reader = Files.newBufferedReader(oldProperties)) {
+        old.load(reader);
+      }
+      String line = command
+          .substring(exec.length())
+          .replace("old-kafka:9092", old.getProperty("bootstrap.servers"));
+      return mirror.exec(List.of(line.split(" ", -1)));
+    }
+    switch (command) {
+      case "create secret generic old-kafka --from-file=client.properties=old.properties" -> {
+        secrets.put("old-kafka", oldProperties);
+        mirror.start(secrets);
+      }
+      case "rollout restart deployment/mirror" -> {
+        mirror.stop();
+        mirror.start(secrets);
+      }
+      case "scale deployment/mirror --replicas=0" -> mirror.stop();
+      default -> assertEquals("logs deployment/mirror", command);
+    }
+    return mirror.log();
+  }
+
+  /** Repeats a command until its output is the expected one. */
+  private void await(String command, Predicate<String> expected) throws Exception {
+    long end = System.nanoTime() + TimeUnit.MINUTES.toNanos(4);
+    for (String output = run(command); !expected.test(output); output = run(command)) {
+      assertTrue(
+          System.nanoTime() < end && mirror.isRunning(), command + "\n" + output + mirror.log());
+      Thread.sleep(2_000);
+    }
+  }
+
+  /** Returns whether {@code kafka-consumer-groups} shows a lag of 0 for all four partitions. */
+  private static boolean showsNoLag(String output) {
+    return output
+            .lines()
+            .filter(line -> line.matches("billing( +\\S+){4} +0 .*"))
+            .count()
+        == 4;
+  }
+
+  /** Runs a {@link MigrationClient} and returns the records that it committed or read. */
+  private static List<String> client(EmittedCluster cluster, String secret, String... action)
+      throws IOException, InterruptedException {
+    List<String> arguments = new ArrayList<>(List.of(cluster.client(secret).toString()));
+    arguments.addAll(List.of(action));
+    Path directory = cluster.machine().directory();
+    Path log = Files.createTempFile(directory, "client", ".log");
+    List<String> command =
+        cluster.machine().command("-Xmx96m", MigrationClient.class.getName(), arguments);
+    Process process = cluster.machine().launch(command, directory, Map.of(), log);
+    assertTrue(
+        process.waitFor(3, TimeUnit.MINUTES) && process.exitValue() == 0, Files.readString(log));
+    return Files.readAllLines(log).stream()
+        .filter(line -> line.startsWith("record "))
+        .toList();
+  }
+}
