@@ -18,6 +18,7 @@ import io.github.kafkak3s.manifests.ManifestModel;
 import io.github.kafkak3s.manifests.ToolCommands;
 import io.github.kafkak3s.manifests.bundle.Bundle;
 import io.github.kafkak3s.manifests.files.ManifestSet;
+import io.github.kafkak3s.manifests.nodes.KafkaCluster;
 import io.github.kafkak3s.manifests.nodes.KafkaNode;
 import io.github.kafkak3s.manifests.nodes.NodeOption;
 import io.github.kafkak3s.manifests.objects.CertificateSecrets;
@@ -47,7 +48,6 @@ import java.util.stream.Stream;
  * cluster.
  */
 final class ClusterFacts {
-  private static final String LABEL = "kafka-k3s/cluster";
   private static final String RELEASE = "--release-version=";
   private static final String REFORMAT = "reformat=";
 
@@ -287,7 +287,7 @@ final class ClusterFacts {
   /** Returns the Secrets that the generated pods need and that the bundle does not provide. */
   Set<String> secrets() {
     Set<String> needed = model.workloads().stream()
-        .filter(workload -> workload.object().labels().containsKey(LABEL))
+        .filter(workload -> workload.object().labels().containsKey(KafkaCluster.LABEL))
         .flatMap(workload -> Reference.of(workload).stream())
         .filter(reference -> reference.kind().equals("Secret") && !reference.isOptional())
         .filter(reference -> reference.use() != Reference.Use.IMAGE_PULL)
@@ -338,7 +338,7 @@ final class ClusterFacts {
   String identity() {
     return statefulSets.values().stream()
         .findFirst()
-        .map(set -> set.namespace() + "/" + set.labels().getOrDefault(LABEL, ""))
+        .map(set -> set.namespace() + "/" + set.labels().getOrDefault(KafkaCluster.LABEL, ""))
         .orElse("");
   }
 }

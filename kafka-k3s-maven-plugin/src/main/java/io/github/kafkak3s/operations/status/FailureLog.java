@@ -87,6 +87,9 @@ final class FailureLog {
 
   private static final int MIN_REPEATS = 3;
 
+  /** A controller logs this at ERROR level on a busy machine, and continues. */
+  private static final String SLOW_EVENT = "Exceptionally slow controller event";
+
   /** The final line that older provisioners print after the actual error. */
   private static final String UNCHANGED = "Nothing was changed.";
 
@@ -118,7 +121,7 @@ final class FailureLog {
     Predicate<String> isPlainError = line -> !ENTRY.matcher(line).matches()
         && (EXCEPTION_LINE.matcher(line).matches()
             || STARTUP_ERROR.matcher(line).find());
-    return first(line -> level(line).matches("ERROR|FATAL"))
+    return first(line -> level(line).matches("ERROR|FATAL") && !line.contains(SLOW_EVENT))
         .map(this::errorAt)
         .or(() -> first(line -> GENERIC_JVM_ERROR.matcher(line).find()).map(this::jvmStartupCause))
         .or(() -> first(isPlainError).map(this::errorAt));

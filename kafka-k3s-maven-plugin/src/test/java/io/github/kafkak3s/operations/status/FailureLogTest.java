@@ -127,4 +127,15 @@ class FailureLogTest {
     String help = KnownError.match("kafka", reason, word -> word).orElseThrow().help();
     assertTrue(help.contains("jvmOptions") || help.contains("heap"), reason + help);
   }
+
+  @Test
+  void slowControllerEventIsNotTheReasonForAnExit() {
+    FailureLog log = new FailureLog("""
+      [2026-12-20 18:39:04,000] ERROR Exceptionally slow controller event handleCommit took 4470 ms.
+      [2026-12-20 18:39:08,495] ERROR Error while reading checkpoint file /data/t-0/leader-epoch-checkpoint
+      """);
+    assertEquals(
+        "Error while reading checkpoint file /data/t-0/leader-epoch-checkpoint",
+        log.reason().orElseThrow());
+  }
 }
