@@ -257,7 +257,8 @@ renamed node:
   error: Node $1 is now called $2, but the volumes on it are bound to the old name
   happens: cannot run until the node has its old name again
   help: 'keep the PVCs: the records are intact. On that machine, set node-name: $1 in /etc/rancher/k3s/config.yaml (or
-    --node-name, or K3S_NODE_NAME), restart K3s, and run kubectl delete node $2'
+    --node-name, or K3S_NODE_NAME), restart K3s, and run kubectl delete node $2
+    (docs/kubernetes-nodes.md, "A node was renamed")'
 unreachable node:
   warning: $1 not respond to the API server
   happens: may be down
