@@ -75,7 +75,7 @@ public record RestoreAudit(
   }
 
   public void assertNothingLost() {
-    assertTrue(equal > 0 && positions > 0, this::toString);
+    assertTrue(acknowledged > 0 && positions > 0, this::toString);
     assertEquals(0, lost(), this::toString);
     assertEquals(0, abortedVisible, this::toString);
     assertEquals(positions, equalPositions, this::toString);
