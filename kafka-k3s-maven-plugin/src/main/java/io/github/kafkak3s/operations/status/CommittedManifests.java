@@ -118,6 +118,7 @@ public record CommittedManifests(ManifestModel bundle) {
   List<K8sObject> provisioners() {
     String[] label = {"spec", "template", "metadata", "labels", PROVISION};
     return bundle.workloads().stream()
+        .filter(each -> !each.podLabels(0).containsKey(BackupJob.LABEL))
         .map(Workload::object)
         .filter(each -> each.is("Job") || !each.node().textAt(label).isEmpty())
         .toList();

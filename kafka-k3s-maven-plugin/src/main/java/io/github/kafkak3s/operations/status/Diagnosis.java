@@ -16,11 +16,13 @@ final class Diagnosis {
   private final KafkaState kafka;
   private final Differences differences;
   private final Moves moves;
+  private final Backups backups;
   private final Problems found = new Problems();
 
-  Diagnosis(StatusContext context, Differences differences, Moves moves) {
+  Diagnosis(StatusContext context, Differences differences, Moves moves, Backups backups) {
     this.context = context;
     this.moves = moves;
+    this.backups = backups;
     this.kafka = context.kafka();
     this.differences = differences;
   }
@@ -55,6 +57,7 @@ final class Diagnosis {
     found.addAll(ofKafka);
     found.addConsequences(problems.outOfSyncBrokers());
     addProvisioning(ofMoves);
+    found.addAll(backups.problems());
     if (context.pods().stream().anyMatch(PodState::isServing)) {
       found.addAll(network.blockedClients());
       found.addAll(new ClientProblems(context).all());
@@ -131,7 +134,7 @@ final class Diagnosis {
   /** Adds the differences between Kafka and the state that the provisioner applies. */
   private void addProvisioning(MoveProblems ofMoves) {
     ProvisionProblems provisioner = new ProvisionProblems(context);
-    TopicProblems topics = new TopicProblems(context, kafka.topics(), moves);
+    TopicProblems topics = new TopicProblems(context, kafka.topics(), moves, backups);
     List<Problem> obstacles = ofMoves.obstacles();
     found.addConsequences(provisioner.all());
     // Until the provisioner has applied this commit, Kafka is expected to differ from it.

@@ -63,7 +63,9 @@ public record Status(List<Problem> problems, String summary) {
     }
     Moves moves = new Moves(committed, kafka);
     others(context, moves, differences).forEach(lines);
-    List<Problem> problems = new Diagnosis(context, differences, moves).problems();
+    Backups backups = new Backups(context);
+    backups.lines().forEach(lines);
+    List<Problem> problems = new Diagnosis(context, differences, moves, backups).problems();
     if (!context.logs().timedOutPods().isEmpty()) {
       lines.accept(
           "  not queried in time: the logs of " + Phrase.of(context.logs().timedOutPods()));

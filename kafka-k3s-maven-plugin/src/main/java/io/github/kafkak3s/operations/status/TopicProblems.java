@@ -15,7 +15,7 @@ import java.util.stream.Collectors;
 /**
  * Reports topics that differ from their declaration in kafka.yaml, or that have lost their records.
  */
-record TopicProblems(StatusContext context, Topics topics, Moves moves) {
+record TopicProblems(StatusContext context, Topics topics, Moves moves, Backups backups) {
   private static final Duration LOOKBACK = Duration.ofDays(1);
 
   /** Matches the log messages with which a broker creates a replica, and leads or follows it. */
@@ -42,7 +42,8 @@ record TopicProblems(StatusContext context, Topics topics, Moves moves) {
     }
     if (!missing.isEmpty()) {
       String subject = Phrase.counted("topic", missing) + (missing.size() == 1 ? " does" : " do");
-      problems.add(0, Causes.of(context, "missing topic", subject, rerun()));
+      Problem problem = Causes.of(context, "missing topic", subject, rerun());
+      problems.add(0, backups.helpForMissingTopics(missing).map(problem::help).orElse(problem));
     }
     return problems;
   }

@@ -1,0 +1,85 @@
+package io.github.kafkak3s.operations.status;
+
+import io.github.kafkak3s.core.kafka.PropertiesText;
+import io.github.kafkak3s.manifests.objects.K8sObject;
+import io.github.kafkak3s.manifests.objects.Workload;
+import io.github.kafkak3s.operations.kubectl.Background;
+import java.time.Instant;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import java.util.stream.Stream;
+
+/**
+ * A committed backup CronJob or restore Job, with the report that its last run left on the broker's
+ * volume. The pod of that run is usually deleted by now.
+ *
+ * @param command {@code backup} or {@code restore}
+ * @param reportQuery the fields of the report; empty if there is none or the broker is down
+ */
+record BackupJob(
+    K8sObject object, String command, CompletableFuture<Map<String, String>> reportQuery) {
+  /** The label of the pods that run {@code backup.jar}. */
+  static final String LABEL = "kafka-k3s/backup";
+
+  /** Finds the committed Jobs, and starts to fetch their reports. */
+  static List<BackupJob> findAll(StatusContext context) {
+    return context.committed().bundle().workloads().stream()
+        .filter(workload -> workload.podLabels(0).containsKey(LABEL))
+        .flatMap(workload -> of(workload, context).stream())
+        .toList();
+  }
+
+  /** The program's arguments are the command, the settings, the broker's pod, and its disks. */
+  private static Optional<BackupJob> of(Workload workload, StatusContext context) {
+    List<String> arguments = workload.podSpec().itemsAt("containers", "0", "args").stream()
+        .map(argument -> argument.textAt())
+        .toList();
+    if (arguments.size() < 4) {
+      return Optional.empty();
+    }
+    String command = arguments.get(0);
+    String volume = arguments.get(3).split("=", 2)[0];
+    String file = volume + "/kafka-k3s-backup/" + command + ".report";
+    return Optional.of(new BackupJob(
+        workload.object(),
+        command,
+        Background.run(() -> PropertiesText.parse(
+                context.queries().backupReport(arguments.get(2), file).text())
+            .toMap())));
+  }
+
+  boolean isRestore() {
+    return command.equals("restore");
+  }
+
+  /** Returns a field of the report, or an empty string. */
+  String report(String field) {
+    return reportQuery.join().getOrDefault(field, "");
+  }
+
+  /** Returns the state of the last run, or an empty string if the report is of another restore. */
+  String state() {
+    String id = object.annotations().getOrDefault("kafka-k3s/restore-id", "");
+    return report("restoreId").equals(id) ? report("state") : "";
+  }
+
+  /** Returns the restore points of the whole cluster, as of this broker's last backup. */
+  Stream<Instant> restorePoints() {
+    return Stream.of(report("restorePoints").split(" ", -1))
+        .flatMap(each -> Times.of(each).stream());
+  }
+
+  /** Returns why a pod of this Job cannot start, such as a missing Secret or image. */
+  Stream<String> startProblems(LiveObjects live) {
+    return live.pods().stream()
+        .filter(pod -> pod.object().labels().containsKey(LABEL))
+        .filter(pod -> pod.name().startsWith(object.name() + "-") && pod.phase().equals("Pending"))
+        .flatMap(pod -> Stream.concat(
+            pod.containers().stream().map(ContainerState::waitingMessage),
+            live.event(pod.object(), "FailedScheduling", "FailedMount").stream()
+                .map(Event::message)))
+        .filter(message -> !message.isBlank());
+  }
+}

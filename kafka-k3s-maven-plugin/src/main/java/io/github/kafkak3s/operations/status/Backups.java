@@ -1,0 +1,171 @@
+package io.github.kafkak3s.operations.status;
+
+import io.github.kafkak3s.core.diagnostics.Severity;
+import io.github.kafkak3s.manifests.objects.K8sObject;
+import io.github.kafkak3s.operations.kubectl.QueryResult;
+import java.time.Duration;
+import java.time.Instant;
+import java.time.format.DateTimeParseException;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Collectors;
+
+/** Reports the age of the backups, the restore points, and the progress of a restore. */
+final class Backups {
+  private static final int SHOWN_RESTORE_POINTS = 3;
+
+  /** The time that a backup may take after two intervals, as in the alert. */
+  private static final Duration GRACE = Duration.ofMinutes(15);
+
+  private static final String PAGE = "mvn kafka-k3s:explain -Dpage=backup";
+
+  private final StatusContext context;
+  private final List<BackupJob> backups;
+  private final Optional<BackupJob> restore;
+  private final QueryResult query;
+  private final LiveObjects cronJobs;
+
+  Backups(StatusContext context) throws ClusterUnreachableException {
+    this.context = context;
+    List<BackupJob> jobs = BackupJob.findAll(context);
+    backups = jobs.stream().filter(job -> !job.isRestore()).toList();
+    restore = jobs.stream().filter(BackupJob::isRestore).findFirst();
+    query = backups.isEmpty() ? QueryResult.none("") : context.queries().cronJobs();
+    cronJobs = LiveObjects.read("the answer for the CronJobs", query.text());
+  }
+
+  /** Returns the lines of the summary; none for a cluster without scheduled backups. */
+  List<String> lines() {
+    if (backups.isEmpty()) {
+      return List.of();
+    }
+    List<String> lines = new ArrayList<>();
+    lines.add("  backup: "
+        + (query.error().isEmpty()
+            ? backups.stream()
+                .map(job -> job.object().name() + " " + age(lastSuccess(job)))
+                .collect(Collectors.joining(", "))
+            : "unknown: " + query.lastError()));
+    List<Instant> points = restorePoints();
+    if (!points.isEmpty()) {
+      String newest = points.stream()
+          .limit(SHOWN_RESTORE_POINTS)
+          .map(Instant::toString)
+          .collect(Collectors.joining(", "));
+      int older = points.size() - SHOWN_RESTORE_POINTS;
+      lines.add("  restore points: " + newest
+          + (older > 0 ? " and " + older + " more since " + points.get(points.size() - 1) : ""));
+    }
+    return lines;
+  }
+
+  List<Problem> problems() {
+    List<Problem> problems = new ArrayList<>();
+    restore.map(this::ofRestore).ifPresent(problems::add);
+    if (!context.isStopped() && query.error().isEmpty()) {
+      backups.forEach(job -> ofBackup(job).ifPresent(problems::add));
+    }
+    return problems;
+  }
+
+  /** Returns the remedy for missing topics, if the cluster has a backup or is being restored. */
+  Optional<String> helpForMissingTopics(List<String> topics) {
+    if (restore.filter(job -> !job.state().equals("succeeded")).isPresent()) {
+      return Optional.of("let the restore in kafka.yaml finish; topics are created after it");
+    }
+    String selection = topics.stream().map(name -> name + ": {}").collect(Collectors.joining(", "));
+    return restorePoints().stream()
+        .findFirst()
+        .map(newest -> ("to restore the records, set restore: {before: <time before the deletion>,"
+                + " topics: {%s}}%s. The newest restore point is %s; see %s")
+            .formatted(selection, CommittedManifests.APPLY_EDIT, newest, PAGE));
+  }
+
+  /** The most recent report has the current list; older reports include expired backups. */
+  private List<Instant> restorePoints() {
+    return backups.stream()
+        .map(job -> job.restorePoints().toList())
+        .filter(points -> !points.isEmpty())
+        .max(Comparator.comparing(points -> points.get(0)))
+        .orElse(List.of());
+  }
+
+  private Optional<Instant> lastSuccess(BackupJob job) {
+    return cronJobs
+        .find(job.object())
+        .flatMap(live -> Times.of(live, "status", "lastSuccessfulTime"));
+  }
+
+  private Optional<Problem> ofBackup(BackupJob job) {
+    String name = job.object().name();
+    Optional<K8sObject> live = cronJobs.find(job.object());
+    if (live.isEmpty()) {
+      return Optional.of(Problem.warning("The CronJob " + name + " is missing, so no backup runs")
+          .help(context.committed().applyCommand()));
+    }
+    boolean isOverdue = lastSuccess(job)
+        .or(() -> Times.of(live.get(), "metadata", "creationTimestamp"))
+        .filter(
+            since -> since.plus(interval(job).multipliedBy(2)).plus(GRACE).isBefore(context.time()))
+        .isPresent();
+    boolean hasFailed = job.state().equals("failed");
+    List<String> startProblems = job.startProblems(context.live()).toList();
+    if (!isOverdue && !hasFailed && startProblems.isEmpty()) {
+      return Optional.empty();
+    }
+    String state = isOverdue ? "is overdue" : hasFailed ? "has failed" : "cannot start";
+    boolean isSuspended = live.get().node().textAt("spec", "suspend").equals("true");
+    return Optional.of(Problem.warning(
+            "%s %s. Its last good backup: %s".formatted(name, state, age(lastSuccess(job))))
+        .withSeverity(isOverdue ? Severity.ERROR : Severity.WARNING)
+        .seen(hasFailed ? job.report("message") : "")
+        .seen(isSuspended ? "the CronJob is suspended" : "")
+        .seen(startProblems.stream())
+        .help("remove the cause, and start a backup: "
+            + context.kubectl("create job --from=cronjob/%1$s %1$s-now".formatted(name))));
+  }
+
+  private Problem ofRestore(BackupJob job) {
+    String message = job.report("message");
+    return switch (job.state()) {
+      case "succeeded" ->
+        Problem.warning(
+                "The restore is complete, but still declared, so old backups are not pruned")
+            .help("remove restore" + CommittedManifests.APPLY_EDIT);
+      case "failed" ->
+        Problem.error(
+                "The restore has failed. Topics and users are not applied until it is complete")
+            .seen(message)
+            .help("remove the cause, and run it again: "
+                + context.kubectl(
+                    "delete job --ignore-not-found " + job.object().name()) + "; "
+                + context.committed().applyCommand());
+      case "waiting" -> Problem.warning("The restore is waiting").seen(message);
+      case "running" ->
+        Problem.warning("The restore is running").withSeverity(Severity.INFO).seen(message);
+      default ->
+        Problem.warning("The restore has not started")
+            .seen(job.startProblems(context.live()))
+            .help(
+                context.live().find(job.object()).isPresent()
+                    ? context.kubectl("describe pod -l job-name=" + job.object().name())
+                    : context.committed().applyCommand());
+    };
+  }
+
+  private static Duration interval(BackupJob job) {
+    try {
+      return Duration.parse(
+          job.object().annotations().getOrDefault("kafka-k3s/backup-interval", ""));
+    } catch (DateTimeParseException e) {
+      return Duration.ofDays(1);
+    }
+  }
+
+  private String age(Optional<Instant> time) {
+    return time.map(each -> Times.format(Duration.between(each, context.time()).abs()) + " ago")
+        .orElse("none yet");
+  }
+}
