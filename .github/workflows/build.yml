@@ -42,6 +42,8 @@ jobs:
         tests:
           - SecuredDrill,UpgradeDrill
           - DedicatedDrill,GrowthDrill
+          - ScalingDrill,BackupDrill
+          - DisasterRecoveryDrill
     env:
       K3D_VERSION: v5.8.3
     steps:
