@@ -1,7 +1,8 @@
 package io.github.kafkak3s.operations.status;
 
+import java.math.BigDecimal;
+import java.math.RoundingMode;
 import java.util.List;
-import java.util.Locale;
 
 /** Formats numbers of bytes. */
 final class Sizes {
@@ -15,7 +16,7 @@ final class Sizes {
     double value = bytes;
     for (int i = 0; i < UNITS.size() && value >= 1024; i++) {
       value /= 1024;
-      text = String.format(Locale.ROOT, "%.1f %s", value, UNITS.get(i));
+      text = BigDecimal.valueOf(value).setScale(1, RoundingMode.HALF_UP) + " " + UNITS.get(i);
     }
     return text;
   }
