@@ -43,6 +43,11 @@ final class ReplicaFiles {
     return copied;
   }
 
+  /** Forgets the files of a pod whose disk was replaced, because inodes are reused. */
+  void forget(String pod) {
+    countedBytes.keySet().removeIf(key -> key.startsWith(pod + " "));
+  }
+
   /** Returns the size of the replicas on a pod whose topic starts with a prefix. */
   long liveBytes(String pod, String topicPrefix) {
     return segments(pod).stream()

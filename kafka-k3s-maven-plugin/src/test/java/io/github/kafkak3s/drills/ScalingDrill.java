@@ -1,13 +1,19 @@
 package io.github.kafkak3s.drills;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertNotEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import java.util.List;
+import java.util.Map;
+import org.junit.jupiter.api.Order;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
-/** Adds, drains and removes a broker of a cluster with TLS and ACLs while a client writes. */
+/**
+ * Adds, drains and removes brokers of a cluster with TLS and ACLs while a client writes. The first
+ * test creates the cluster and can run alone.
+ */
 @OnCluster
 class ScalingDrill {
   @RegisterExtension
@@ -24,6 +30,7 @@ class ScalingDrill {
   private static ReplicaFiles files;
 
   @Test
+  @Order(10)
   void threeBrokersBecomeFourAndThreeAgain() {
     drill.runScenario("first apply of three brokers", Restarts.none(), ScalingDrill::createCluster);
     drill.runScenario("3 to 4 brokers", Restarts.none(), () -> {
@@ -44,6 +51,97 @@ class ScalingDrill {
       drill.project().edit(FOUR_BROKERS, THREE_BROKERS);
       drill.deploy();
       awaitMoverLog("unregister broker 102");
+    });
+  }
+
+  /** The other two brokers already have every replicated partition, so only the cache moves. */
+  @Test
+  @Order(20)
+  void nodeWithSingleReplicaTopicIsRetired() {
+    String pod = "kafka-brokers-1";
+    drill.runScenario("node with a single-replica topic retired", Restarts.of(pod), () -> {
+      long onlyHere = files.liveBytes(pod, "cache");
+      assertTrue(onlyHere > 0);
+      drill.project().add(drain(pod));
+      drill.deploy();
+      awaitMoverLog(DONE);
+      assertCopied("node retired", onlyHere);
+      String node = nodeOf(pod);
+      drill.namespace().kubectl("cordon", node);
+      try {
+        drill.loseDisks(pod);
+        drill.awaitRollout();
+      } finally {
+        drill.namespace().kubectl("uncordon", node);
+      }
+      assertNotEquals(node, nodeOf(pod));
+      drill.project().edit(drain(pod), "");
+      drill.deploy();
+      awaitMoverLog(DONE);
+      assertTrue(files.liveBytes(pod, "cache") > 0);
+      assertEquals(CACHE_RECORDS, readCache());
+      files.forget(pod);
+      files.takeCopiedBytes();
+    });
+  }
+
+  /** The fourth broker returns with its old PVC, which counts as a restart. */
+  @Test
+  @Order(30)
+  void provisionerIsKilledDuringAMove() {
+    drill.runScenario("provisioner killed during a move", Restarts.of(FOURTH), () -> {
+      long share = bytesOnFirstBrokers() / 4;
+      drill.project().edit(THREE_BROKERS, FOUR_BROKERS);
+      drill.project().add("rebalance: {throttle: 700Ki}");
+      drill.deploy();
+      Wait.until("the mover copies", () -> moverLog().contains("move ballast"));
+      assertTrue(files.liveBytes(FOURTH, "") < share * 0.9, "the move is already complete");
+      // A move must not make Argo CD or Flux report the Deployment as unhealthy.
+      drill.namespace().kubectl("rollout", "status", "deployment/kafka-provision", "--timeout=10s");
+      drill.namespace().kubectl("delete", "pod", "-l", "kafka-k3s/provision", "--grace-period=1");
+      awaitMoverLog(DONE);
+      assertCopied("provisioner killed", share);
+    });
+  }
+
+  /** Restores the generated files too, as {@code git revert} does. */
+  @Test
+  @Order(40)
+  void drainIsRevertedDuringAMove() {
+    drill.runScenario("drain reverted during a move", Restarts.none(), () -> {
+      long before = files.liveBytes(FOURTH, "");
+      long cache = files.liveBytes(FOURTH, "cache");
+      drill.project().sh("mkdir before && cp -R kafka.yaml deploy before").orFail();
+      drill.project().add(drain(FOURTH));
+      drill.project().edit("700Ki", "10Ki");
+      drill.deploy();
+      Wait.until("the small partition has moved", () -> files.liveBytes(FOURTH, "cache") == 0);
+      drill.project().sh("rm -r deploy && cp -R before/* .").orFail();
+      drill.apply();
+      awaitMoverLog(DONE);
+      assertTrue(moverLog().contains("cancel the copy of ballast"), moverLog());
+      assertEquals((double) before, (double) files.liveBytes(FOURTH, ""), before / 10.0);
+      Map<String, Long> copied = files.takeCopiedBytes();
+      long refill = copied.remove(FOURTH);
+      report("refill after the revert", refill, cache);
+      System.out.println("drain before the revert: " + sum(copied) + " bytes copied");
+    });
+  }
+
+  @Test
+  @Order(50)
+  void replicationFactorIsLowered() {
+    drill.runScenario("lower replication factor", Restarts.none(), () -> {
+      long before = bytesOnFirstBrokers() + files.liveBytes(FOURTH, "");
+      String lower = "replicationFactor: 2, config: {min.insync.replicas: 1}}";
+      drill.project().edit("drill: {partitions: 3}", "drill: {partitions: 3, " + lower);
+      drill.project().edit("ballast: {partitions: 4}", "ballast: {partitions: 4, " + lower);
+      drill.deploy();
+      awaitMoverLog(DONE);
+      assertCopied("lower replication factor", 0);
+      long after = bytesOnFirstBrokers() + files.liveBytes(FOURTH, "");
+      assertEquals(2.0 / 3, (double) after / before, 0.02);
+      assertEquals(CACHE_RECORDS, readCache());
     });
   }
 
@@ -86,12 +184,25 @@ class ScalingDrill {
         .formatted(topic, records, recordBytes));
   }
 
-  private static void inClient(String script) {
-    drill.namespace().exec("deployment/client-1", "client", script);
+  private static int readCache() {
+    String lines = inClient("/opt/kafka/bin/kafka-console-consumer.sh --topic cache --group shop"
+        + " --consumer.config /etc/kafka-client/client.properties --from-beginning"
+        + " --bootstrap-server $(cat /etc/kafka-client/bootstrap.servers)"
+        + " --consumer-property enable.auto.commit=false --timeout-ms 120000"
+        + " --max-messages " + CACHE_RECORDS + " | grep -c '^[A-Z]\\{100\\}'");
+    return Integer.parseInt(lines.strip());
+  }
+
+  private static String inClient(String script) {
+    return drill.namespace().exec("deployment/client-1", "client", script);
   }
 
   private static String drain(String pod) {
     return "drain: [" + pod + "]";
+  }
+
+  private static String nodeOf(String pod) {
+    return drill.namespace().kubectl("get", "pod", pod, "-o", "jsonpath={.spec.nodeName}");
   }
 
   private static String moverLog() {
@@ -109,10 +220,16 @@ class ScalingDrill {
   }
 
   private static void assertCopied(String move, long minimum) {
-    long copied =
-        files.takeCopiedBytes().values().stream().mapToLong(Long::longValue).sum();
+    report(move, sum(files.takeCopiedBytes()), minimum);
+  }
+
+  private static void report(String move, long copied, long minimum) {
     String figures = move + ": " + copied + " bytes copied, minimum " + minimum;
     System.out.println(figures);
     assertTrue(copied >= 0.9 * minimum && copied <= 1.1 * minimum, figures);
+  }
+
+  private static long sum(Map<String, Long> bytes) {
+    return bytes.values().stream().mapToLong(Long::longValue).sum();
   }
 }
