@@ -527,7 +527,7 @@
         <tests.included>cluster</tests.included>
         <tests.excluded/>
         <invoker.skip>true</invoker.skip>
-        <kafka-k3s.drills.build>${maven.build.timestamp}</kafka-k3s.drills.build>
+        <kafka-k3s.e2e.build>${maven.build.timestamp}</kafka-k3s.e2e.build>
       </properties>
       <build>
         <plugins>
@@ -536,7 +536,7 @@
             <executions>
               <execution>
                 <!-- The tests run the goals in a separate Maven process, as users do. -->
-                <id>for-drills</id>
+                <id>for-e2e</id>
                 <phase>pre-integration-test</phase>
                 <goals>
                   <goal>install</goal>
@@ -550,12 +550,12 @@
               <!-- These JVMs mostly wait. -->
               <argLine>-XX:+UseSerialGC -XX:TieredStopAtLevel=1</argLine>
               <includes>
-                <include>**/*Drill.java</include>
+                <include>**/*E2E.java</include>
               </includes>
               <systemPropertyVariables>
-                <kafka-k3s.drills>true</kafka-k3s.drills>
-                <kafka-k3s.drills.version>${project.version}</kafka-k3s.drills.version>
-                <kafka-k3s.drills.build>${kafka-k3s.drills.build}</kafka-k3s.drills.build>
+                <kafka-k3s.e2e>true</kafka-k3s.e2e>
+                <kafka-k3s.e2e.version>${project.version}</kafka-k3s.e2e.version>
+                <kafka-k3s.e2e.build>${kafka-k3s.e2e.build}</kafka-k3s.e2e.build>
               </systemPropertyVariables>
             </configuration>
             <executions>

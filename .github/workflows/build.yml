@@ -40,10 +40,10 @@ jobs:
       fail-fast: false
       matrix:
         tests:
-          - SecuredDrill,UpgradeDrill
-          - DedicatedDrill,GrowthDrill
-          - ScalingDrill,BackupDrill
-          - DisasterRecoveryDrill
+          - SecuredE2E,UpgradeE2E
+          - DedicatedE2E,GrowthE2E
+          - ScalingE2E,BackupE2E
+          - DisasterRecoveryE2E
     env:
       K3D_VERSION: v5.8.3
     steps:

@@ -414,7 +414,7 @@ public final class EmittedCluster implements AutoCloseable {
   }
 
   /** Formats a new pod's empty disk by running the bundle's script. */
-  void format(String pod) throws Exception {
+  public void format(String pod) throws Exception {
     BareNode.ProcessResult ended = init(pod).await();
     assertEquals(0, ended.exit(), ended::toString);
   }
@@ -534,7 +534,7 @@ public final class EmittedCluster implements AutoCloseable {
   }
 
   /** Kills the provisioner if it is running; {@link #provision} then retries it. */
-  void killProvisioning() {
+  public void killProvisioning() {
     Optional.ofNullable(provisioning).ifPresent(Process::destroyForcibly);
   }
 

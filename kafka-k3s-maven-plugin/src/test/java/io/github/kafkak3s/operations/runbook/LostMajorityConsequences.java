@@ -6,12 +6,12 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.github.kafkak3s.lab.BareNode;
 import io.github.kafkak3s.lab.EmittedCluster;
-import io.github.kafkak3s.lab.GrowthConsequences;
 import io.github.kafkak3s.lab.InitContainer;
 import io.github.kafkak3s.lab.LabClient;
 import io.github.kafkak3s.lab.LabKubectl;
 import io.github.kafkak3s.lab.Reproduces;
 import io.github.kafkak3s.lab.Runbook;
+import io.github.kafkak3s.provision.GrowthConsequences;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;

@@ -1,0 +1,365 @@
+package io.github.kafkak3s.backup;
+
+import static io.github.kafkak3s.backup.BackupCluster.PASSWORD;
+import static io.github.kafkak3s.backup.BackupCluster.await;
+import static io.github.kafkak3s.backup.BackupWorkload.COMPACTED;
+import static io.github.kafkak3s.backup.BackupWorkload.GROUP;
+import static io.github.kafkak3s.backup.BackupWorkload.PARTITIONS;
+import static io.github.kafkak3s.backup.BackupWorkload.PLAIN;
+import static io.github.kafkak3s.backup.BackupWorkload.TOPICS;
+import static io.github.kafkak3s.backup.BackupWorkload.TRANSACTIONAL;
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+import static org.junit.jupiter.api.Assumptions.assumeTrue;
+import static org.junit.jupiter.api.DynamicTest.dynamicTest;
+
+import io.github.kafkak3s.backup.BackupCluster.Run;
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.net.InetAddress;
+import java.net.ServerSocket;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.time.Instant;
+import java.time.temporal.ChronoUnit;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
+import org.apache.kafka.clients.admin.NewTopic;
+import org.apache.kafka.clients.admin.OffsetSpec;
+import org.apache.kafka.clients.admin.RecordsToDelete;
+import org.apache.kafka.clients.consumer.Consumer;
+import org.apache.kafka.clients.consumer.KafkaConsumer;
+import org.apache.kafka.clients.producer.KafkaProducer;
+import org.apache.kafka.clients.producer.Producer;
+import org.apache.kafka.clients.producer.ProducerRecord;
+import org.apache.kafka.common.TopicPartition;
+import org.apache.kafka.common.serialization.StringDeserializer;
+import org.apache.kafka.common.serialization.StringSerializer;
+import org.junit.jupiter.api.DynamicTest;
+
+/** The backup program on real brokers, with real restic. The cases build on each other. */
+final class BackupCases {
+  private static final int RETRY = 1;
+  private static final int NEEDS_USER = 2;
+
+  /** A topic whose record with offset n has the timestamp {@link #historyStart} + n. */
+  private static final String HISTORY = "history";
+
+  private static final TopicPartition HISTORY_0 = new TopicPartition(HISTORY, 0);
+
+  private final long historyStart = Instant.now().minus(Duration.ofDays(3)).toEpochMilli();
+  private final String release;
+  private BackupCluster cluster;
+  private boolean isIntact = true;
+  private String written;
+  private Instant restorePoint;
+
+  private BackupCases(String release) {
+    assumeTrue(BackupCluster.findRestic().isPresent(), "restic is not on the PATH");
+    this.release = release;
+  }
+
+  static Stream<DynamicTest> basic(String release) {
+    return new BackupCases(release).basicAnd();
+  }
+
+  static Stream<DynamicTest> withRestarts(String release) {
+    BackupCases cases = new BackupCases(release);
+    return cases.basicAnd(
+        dynamicTest("resumes after a kill", cases::resumesAfterKill),
+        dynamicTest("keeps the records when brokers crash", cases::keepsRecordsWhenBrokersCrash));
+  }
+
+  static Stream<DynamicTest> withFailures(String release) {
+    BackupCases cases = new BackupCases(release);
+    return cases.basicAnd(
+        dynamicTest("keeps the provisioner from creating empty topics", cases::guardsProvisioner),
+        dynamicTest("never overwrites a topic", cases::neverOverwritesTopic),
+        dynamicTest("refuses expired records", cases::refusesExpiredRecords),
+        dynamicTest("reports a wrong password", cases::reportsWrongPassword),
+        dynamicTest("reports an unreachable repository", cases::reportsUnreachableRepository),
+        dynamicTest("removes the links when stopped", cases::removesLinksWhenStopped),
+        dynamicTest("prunes and checks the repository", cases::prunesAndChecks));
+  }
+
+  private Stream<DynamicTest> basicAnd(DynamicTest... more) {
+    Stream<DynamicTest> basic = Stream.of(
+        dynamicTest("backs up during writes", this::backsUpDuringWrites),
+        dynamicTest("restores offsets and groups", this::restoresOffsetsAndGroups),
+        dynamicTest("restores start offsets and indexes", this::restoresStartOffsetsAndIndexes),
+        dynamicTest("does nothing when repeated", this::doesNothingWhenRepeated));
+    return Stream.concat(basic, Stream.of(more)).map(this::skipAfterFailure).onClose(this::close);
+  }
+
+  private DynamicTest skipAfterFailure(DynamicTest test) {
+    return dynamicTest(test.getDisplayName(), () -> {
+      assumeTrue(isIntact, "an earlier case has failed");
+      isIntact = false;
+      test.getExecutable().execute();
+      isIntact = true;
+    });
+  }
+
+  private void backsUpDuringWrites() throws Exception {
+    cluster = new BackupCluster(release);
+    Map<String, String> compacted =
+        Map.of("cleanup.policy", "compact", "segment.ms", "500", "min.cleanable.dirty.ratio", "0");
+    cluster
+        .admin()
+        .createTopics(List.of(
+            // With one replica, the partitions are in the backups of different brokers.
+            new NewTopic(PLAIN, PARTITIONS, (short) 1),
+            new NewTopic(TRANSACTIONAL, PARTITIONS, (short) 2)
+                .configs(Map.of("segment.ms", "1000", "min.insync.replicas", "2")),
+            new NewTopic(COMPACTED, PARTITIONS, (short) 2).configs(compacted),
+            new NewTopic(HISTORY, 1, (short) 2)))
+        .all()
+        .get();
+    Run writer = cluster.workload("write", TOPICS);
+    writeHistory();
+    written = writer.awaitOutput(BackupWorkload.READY).output();
+    cluster.start("backup", 0, PASSWORD).awaitExit(0);
+    cluster.start("backup", 1, PASSWORD).awaitExit(0);
+    restorePoint = Instant.now().truncatedTo(ChronoUnit.SECONDS);
+    writer.kill();
+    assertNoLinks();
+  }
+
+  private void writeHistory() throws Exception {
+    Map<String, Object> config =
+        Map.of("bootstrap.servers", cluster.bootstrapServers(), "batch.size", "2000");
+    try (Producer<String, String> producer =
+        new KafkaProducer<>(config, new StringSerializer(), new StringSerializer())) {
+      for (int n = 0; n < 1000; n++) {
+        var unused =
+            producer.send(new ProducerRecord<>(HISTORY, 0, historyStart + n, "", "-".repeat(200)));
+      }
+    }
+    cluster
+        .admin()
+        .deleteRecords(Map.of(HISTORY_0, RecordsToDelete.beforeOffset(100)))
+        .all()
+        .get();
+  }
+
+  private void restoresOffsetsAndGroups() throws Exception {
+    delete(PLAIN, TRANSACTIONAL, COMPACTED, HISTORY);
+    String log = restore("all").awaitExit(0);
+    assertContains("so a transaction may be missing from a partition", log);
+    RestoreAudit audit = audit(TOPICS);
+    System.out.println("Kafka " + release + ": " + audit);
+    assertTrue(audit.aborted() > 0, audit::toString);
+    awaitInSyncReplicas(TRANSACTIONAL, 2);
+    awaitInSyncReplicas(PLAIN, 1);
+  }
+
+  private void restoresStartOffsetsAndIndexes() throws Exception {
+    assertEquals(100, historyOffset(OffsetSpec.earliest()));
+    assertEquals(1000, historyOffset(OffsetSpec.latest()));
+    for (int offset = 100; offset < 1000; offset += 29) {
+      assertEquals(offset, historyOffset(OffsetSpec.forTimestamp(historyStart + offset)));
+    }
+    String log = cluster.broker(0).log();
+    assertFalse(log.contains("rebuilding index files"), "the broker has rejected an index");
+  }
+
+  private void doesNothingWhenRepeated() throws Exception {
+    delete(HISTORY);
+    assertContains("has already run", restore("all").awaitExit(0));
+    assertFalse(topics().contains(HISTORY));
+  }
+
+  private void resumesAfterKill() throws Exception {
+    delete(TRANSACTIONAL);
+    String selection = "restore/topic/payments=payments";
+    try (Consumer<String, String> consumer = new KafkaConsumer<>(
+        Map.of(
+            "bootstrap.servers",
+            cluster.bootstrapServers(),
+            "group.id",
+            GROUP,
+            "enable.auto.commit",
+            "false"),
+        new StringDeserializer(),
+        new StringDeserializer())) {
+      consumer.subscribe(List.of(PLAIN));
+      await(
+          "the consumer",
+          () -> !consumer.poll(Duration.ofMillis(100)).isEmpty()
+              || !consumer.assignment().isEmpty());
+      restore("killed", selection)
+          .awaitOutput("Stop the consumers of these groups: " + GROUP)
+          .kill();
+      assertFalse(topics().contains(TRANSACTIONAL));
+    }
+    Run interrupted = restore("killed", selection);
+    await("the topic", () -> topics().contains(TRANSACTIONAL));
+    interrupted.kill();
+    restore("killed", selection).awaitExit(0);
+    audit(List.of(TRANSACTIONAL));
+    awaitInSyncReplicas(TRANSACTIONAL, 2);
+  }
+
+  /** The broker also finds a directory without a topic, as an interrupted restore may leave it. */
+  private void keepsRecordsWhenBrokersCrash() throws Exception {
+    Run writer = cluster.workload("write", List.of(COMPACTED));
+    String more = writer.awaitOutput(BackupWorkload.READY).output();
+    writer.kill();
+    Path orphan = Files.createDirectory(cluster.logDirectory(0, 1).resolve("orphan-0"));
+    for (String suffix : List.of(".log", ".index", ".timeindex")) {
+      Files.createFile(orphan.resolve("00000000000000000007" + suffix));
+    }
+    Files.createFile(orphan.resolve("kafka-k3s-restore"));
+    for (int broker = 0; broker < 2; broker++) {
+      cluster.broker(broker).kill().start().awaitLog("Kafka Server started");
+      awaitInSyncReplicas(TRANSACTIONAL, 2);
+      awaitInSyncReplicas(COMPACTED, 2);
+    }
+    audit(List.of(PLAIN, TRANSACTIONAL));
+    List<String> compacted = List.of(COMPACTED);
+    RestoreAudit.of(more, cluster.workload("read", compacted).awaitExit(0), compacted)
+        .assertNothingLost();
+  }
+
+  private void guardsProvisioner() throws Exception {
+    delete(COMPACTED);
+    String topic = "topic customers cleanup.policy=compact";
+    assertContains(
+        "Topic customers has vanished",
+        cluster.provision("backup enabled", topic, "topic fresh").awaitExit(NEEDS_USER));
+    assertTrue(topics().contains("fresh"));
+    Run waiting = cluster.provision("backup enabled", "restore guarded", topic);
+    waiting.awaitOutput("waiting until the restore");
+    assertFalse(topics().contains(COMPACTED));
+    restore("guarded", "restore/topic/customers=customers").awaitExit(0);
+    waiting.awaitExit(0);
+    audit(List.of(COMPACTED));
+    // A topic that was deleted through kafka.yaml may be declared again.
+    cluster.provision("backup enabled", "topic customers absent").awaitExit(0);
+    cluster.provision("backup enabled", topic).awaitExit(0);
+  }
+
+  private void neverOverwritesTopic() throws Exception {
+    String log = restore("copy", "restore/topic/orders=orders", "restore/topic/payments=copy")
+        .awaitExit(NEEDS_USER);
+    assertContains("A topic orders exists, and a restore never overwrites a topic", log);
+    String read = cluster.workload("read", List.of("copy")).awaitExit(0);
+    RestoreAudit audit = RestoreAudit.of(
+        written, read.replace(" copy ", " " + TRANSACTIONAL + " "), List.of(TRANSACTIONAL));
+    assertEquals(audit.acknowledged(), audit.equal());
+    assertEquals(0, audit.equalPositions());
+  }
+
+  private void refusesExpiredRecords() throws Exception {
+    String selection = "restore/topic/history=history";
+    String declared = "declared/history/state=present";
+    String retention = "declared/history/config/retention.ms=";
+    String log = restore("old", selection, declared, retention + 3_600_000).awaitExit(NEEDS_USER);
+    Matcher advice =
+        Pattern.compile("Set retention.ms: ([0-9]+) in topics.history.config").matcher(log);
+    assertTrue(advice.find(), log);
+    assertFalse(topics().contains(HISTORY));
+    restore("old", selection, declared, retention + advice.group(1)).awaitExit(0);
+    assertEquals(100, historyOffset(OffsetSpec.earliest()));
+  }
+
+  private void reportsWrongPassword() throws Exception {
+    assertContains(
+        "The password does not open the repository",
+        cluster.start("backup", 0, "wrong").awaitExit(NEEDS_USER));
+    String report =
+        Files.readString(cluster.volume(0, 0).resolve("kafka-k3s-backup/backup.report"));
+    assertContains("state=failed", report);
+    assertContains("restorePoints=2", report);
+  }
+
+  private void reportsUnreachableRepository() throws Exception {
+    try (ServerSocket silent = new ServerSocket(0, 1, InetAddress.getByName("127.0.0.1"))) {
+      String repository = "rest:http://127.0.0.1:" + silent.getLocalPort() + "/";
+      assertContains(
+          "Cannot open the repository " + repository,
+          cluster.start("backup", 0, PASSWORD, "repository=" + repository).awaitExit(RETRY));
+    }
+    assertNoLinks();
+  }
+
+  private void removesLinksWhenStopped() throws Exception {
+    Run backup = cluster.start("backup", 0, PASSWORD);
+    await("the links", () -> Files.exists(links(0, 1)) || !backup.process().isAlive());
+    backup.process().toHandle().destroy();
+    backup.process().waitFor();
+    assertContains("The pod was stopped", backup.output());
+    assertNoLinks();
+  }
+
+  private void prunesAndChecks() throws Exception {
+    assertContains("no errors were found", cluster.start("prune", 0, PASSWORD).awaitExit(0));
+  }
+
+  private Run restore(String id, String... settings) throws IOException {
+    List<String> all = new ArrayList<>(List.of(settings));
+    all.addAll(List.of("restore/id=" + id, "restore/before=" + restorePoint));
+    return cluster.start("restore", 0, PASSWORD, all.toArray(String[]::new));
+  }
+
+  private RestoreAudit audit(List<String> topics) throws Exception {
+    RestoreAudit audit =
+        RestoreAudit.of(written, cluster.workload("read", topics).awaitExit(0), topics);
+    audit.assertNothingLost();
+    return audit;
+  }
+
+  private void delete(String... topics) throws Exception {
+    cluster.admin().deleteTopics(List.of(topics)).all().get();
+    await("the deletion", () -> Stream.of(topics).noneMatch(topics()::contains));
+  }
+
+  private Set<String> topics() throws Exception {
+    return cluster.admin().listTopics().names().get();
+  }
+
+  private long historyOffset(OffsetSpec spec) throws Exception {
+    var offsets = cluster.admin().listOffsets(Map.of(HISTORY_0, spec));
+    return offsets.partitionResult(HISTORY_0).get().offset();
+  }
+
+  private void awaitInSyncReplicas(String topic, int count) throws Exception {
+    await(count + " replicas of " + topic, () -> {
+      var topics =
+          cluster.admin().describeTopics(List.of(topic)).allTopicNames().get();
+      return topics.get(topic).partitions().stream()
+          .allMatch(each -> each.replicas().size() == count && each.isr().size() == count);
+    });
+  }
+
+  private Path links(int broker, int disk) {
+    return cluster.volume(broker, disk).resolve("kafka-k3s-backup/links");
+  }
+
+  private void assertNoLinks() {
+    for (int broker = 0; broker < 2; broker++) {
+      assertFalse(Files.exists(links(broker, 0)) || Files.exists(links(broker, 1)));
+    }
+  }
+
+  private static void assertContains(String expected, String text) {
+    assertTrue(text.contains(expected), text);
+  }
+
+  private void close() {
+    try {
+      if (cluster != null) {
+        cluster.close();
+      }
+    } catch (IOException e) {
+      throw new UncheckedIOException(e);
+    }
+  }
+}

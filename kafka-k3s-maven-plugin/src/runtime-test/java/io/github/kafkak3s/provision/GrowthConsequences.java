@@ -1,0 +1,287 @@
+package io.github.kafkak3s.provision;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import io.github.kafkak3s.brokers.rehearse.LiveTraffic;
+import io.github.kafkak3s.brokers.rehearse.Rehearsal.Traffic;
+import io.github.kafkak3s.lab.EmittedCluster;
+import io.github.kafkak3s.lab.LabClient;
+import io.github.kafkak3s.lab.LabKubectl;
+import io.github.kafkak3s.lab.Reproduces;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.Collections;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.concurrent.CompletableFuture;
+
+/** Tests scaling a cluster while a client produces and consumes. */
+public class GrowthConsequences {
+  private static final String KAFKA_YAML = """
+      apiVersion: kafka-k3s/v1
+      kind: KafkaCluster
+      metadata: {name: kafka}
+      spec:
+        version: %s
+        bootstrap: %s
+        nodePools: {kafka: {replicas: %s, storage: {size: 10Gi}}}
+      """;
+
+  private static final List<String> TOPICS =
+      List.of("old", "live", "__consumer_offsets", "__transaction_state");
+
+  private static final String SECURED = """
+        tls: {secret: kafka-tls}
+        authentication: scram-sha-512
+        users: {ops: {superUser: true}}
+      """;
+
+  /**
+   * Returns a kafka.yaml with the given node count. Only a single node has {@code bootstrap: true}.
+   */
+  public static String yaml(String release, int nodes) {
+    return KAFKA_YAML.formatted(release, nodes == 1, nodes);
+  }
+
+  private static double seconds(long since) {
+    return (System.nanoTime() - since) / 100_000_000 / 10.0;
+  }
+
+  @Reproduces(
+      value = {},
+      from = "4.1")
+  void scalesFromOneNodeToThree(String release) throws Exception {
+    grow(release, "", cluster -> cluster.plainClient(9092));
+  }
+
+  @Reproduces(
+      value = {},
+      from = "4.1")
+  void scalesSecuredClusterFromOneNodeToThree(String release) throws Exception {
+    grow(release, SECURED, cluster -> cluster.client("kafka-user-ops"));
+  }
+
+  /** Supplies the config file of a client with full permissions. */
+  private interface Options {
+    Path of(EmittedCluster cluster) throws IOException;
+  }
+
+  private static void grow(String release, String more, Options options) throws Exception {
+    String three = yaml(release, 3) + more;
+    try (EmittedCluster cluster = EmittedCluster.growing(release, yaml(release, 1) + more, three)) {
+      cluster.boot();
+      cluster.provision();
+      LabClient client = cluster.as(options.of(cluster));
+      client.createTopic("old", 12, 1);
+      client.produce("old", 1000);
+      client.produceInTransaction("old", 10);
+      assertEquals(1000, client.consume("old", "readers", 1000));
+      LiveTraffic traffic = cluster.write("live", options.of(cluster));
+      traffic.nextPause();
+
+      long begin = System.nanoTime();
+      cluster.change(three);
+      CompletableFuture<String> program = CompletableFuture.supplyAsync(cluster::provision);
+      cluster.add(List.of("kafka-1", "kafka-2"));
+      for (String pod : List.of("kafka-1", "kafka-2")) {
+        EmittedCluster.awaitReady(cluster.node(pod));
+      }
+      double ready = seconds(begin);
+      final long join = traffic.nextPause();
+      cluster.node("kafka-0").stop().start();
+      EmittedCluster.awaitReady(cluster.node("kafka-0"));
+      traffic.awaitWrites();
+      final long restart = traffic.nextPause();
+      final String said = program.join();
+      double done = seconds(begin);
+      traffic.awaitWrites();
+      final long copy = traffic.nextPause();
+
+      client = cluster.as(options.of(cluster));
+      assertEquals(Set.of(0, 1, 2), client.awaitQuorum(3, 3).voters());
+      Map<Integer, Integer> firsts = new TreeMap<>();
+      for (String topic : TOPICS) {
+        for (LabClient.Partition partition : client.partitions(topic)) {
+          assertEquals(Set.of(0, 1, 2), partition.replicas(), topic);
+          firsts.merge(partition.replicas().iterator().next(), 1, Integer::sum);
+        }
+        assertEquals("2", client.topicOptions(topic).get("min.insync.replicas").value(), topic);
+      }
+      // The first replica is the preferred leader, so these counts must be balanced.
+      assertTrue(
+          Collections.max(firsts.values()) - Collections.min(firsts.values()) <= 2,
+          firsts::toString);
+      String again = cluster.provision();
+      assertEquals("The cluster matches the declared state.\n", again);
+
+      cluster.node("kafka-0").kill();
+      traffic.awaitWrites();
+      final long kill = traffic.nextPause();
+      assertEquals(1000, client.consume("old", "others", 1000));
+      Traffic seen = assertNothingLost(traffic);
+      System.out.printf(
+          "Kafka %s%s: new pods ready after %s s, all replicas after %s s; acknowledged %s, lost 0;"
+              + " longest pause while they joined %s ms, in the restart of the old node %s ms, while"
+              + " replicas were copied %s ms, after its kill %s ms%n%s%n",
+          release,
+          more.isEmpty() ? "" : " secured",
+          ready,
+          done,
+          seen.acknowledged(),
+          join,
+          restart,
+          copy,
+          kill,
+          said);
+    }
+  }
+
+  /** Starts the new pods and, once they are ready, restarts the old pods, as Kubernetes does. */
+  private static void sync(EmittedCluster cluster, LiveTraffic traffic, int from, int to)
+      throws Exception {
+    for (int pod = from; pod < to; pod++) {
+      cluster.format("kafka-" + pod);
+      cluster.node("kafka-" + pod).start();
+    }
+    for (int pod = from; pod < to; pod++) {
+      EmittedCluster.awaitReady(cluster.node("kafka-" + pod));
+    }
+    for (int pod = from - 1; pod >= 0; pod--) {
+      cluster.node("kafka-" + pod).stop().start();
+      EmittedCluster.awaitReady(cluster.node("kafka-" + pod));
+      traffic.awaitWrites();
+      traffic.awaitSettled(30_000);
+    }
+  }
+
+  /** Stops the traffic and asserts that no acknowledged record was lost. */
+  static Traffic assertNothingLost(LiveTraffic traffic) {
+    Traffic seen = traffic.end();
+    assertTrue(seen.acknowledged() > 0, seen::toString);
+    assertEquals(0, seen.lost(), seen::toString);
+    return seen;
+  }
+
+  @Reproduces(
+      value = {},
+      from = "4.1")
+  void scalesFromThreeNodesToFive(String release) throws Exception {
+    String three = yaml(release, 3).replace("bootstrap: false", "bootstrap: true");
+    try (EmittedCluster cluster = EmittedCluster.growing(release, three, yaml(release, 5))) {
+      cluster.boot();
+      LiveTraffic traffic = cluster.write("live", cluster.plainClient(9092));
+      cluster.change(yaml(release, 5));
+      CompletableFuture<String> program = CompletableFuture.supplyAsync(cluster::provision);
+      sync(cluster, traffic, 3, 5);
+      program.join();
+      LabClient client = cluster.as(cluster.plainClient(9092));
+      assertEquals(Set.of(0, 1, 2, 3, 4), client.awaitQuorum(5, 5).voters());
+      cluster.node("kafka-0").kill();
+      cluster.node("kafka-3").kill();
+      assertEquals(3, client.createTopic("later").replicationFactor());
+      assertNothingLost(traffic);
+    }
+  }
+
+  /** Uses the command that {@code generate} prints, with a local address. */
+  @Reproduces(
+      value = {},
+      from = "4.1")
+  void scalesBackFromFiveNodesToThree(String release) throws Exception {
+    LabKubectl.assumeTools(release);
+    String three = yaml(release, 3).replace("bootstrap: false", "bootstrap: true");
+    try (EmittedCluster cluster = EmittedCluster.growing(release, three, yaml(release, 5))) {
+      cluster.boot();
+      LiveTraffic traffic = cluster.write("live", cluster.plainClient(9092));
+      cluster.change(yaml(release, 5));
+      CompletableFuture<String> program = CompletableFuture.supplyAsync(cluster::provision);
+      cluster.add(List.of("kafka-3", "kafka-4"));
+      LabClient client = cluster.as(cluster.plainClient(9092));
+      client.awaitQuorum(5, 5);
+      program.join();
+
+      cluster.change(yaml(release, 3));
+      cluster.node("kafka-3").stop();
+      cluster.node("kafka-4").stop();
+      String tool =
+          "kubectl -n kafka exec kafka-0 -c kafka -- /opt/kafka/bin/kafka-metadata-quorum.sh"
+              + " --bootstrap-server kafka-0:9092 ";
+      cluster
+          .kubectl()
+          .run("for id in 3 4; do " + tool
+              + "remove-controller --controller-id $id --controller-directory-id $(" + tool
+              + "describe --replication | awk \"\\$1 == $id {print \\$2}\"); done");
+      assertEquals(Set.of(0, 1, 2), client.awaitQuorum(3, 3).voters());
+      cluster.node("kafka-0").kill();
+      assertEquals(3, client.createTopic("later").replicationFactor());
+      assertNothingLost(traffic);
+    }
+  }
+
+  /** Returns a kafka.yaml with dedicated controllers and brokers. */
+  private static String dedicatedRolesYaml(
+      String release, boolean forms, int controllers, int brokers) {
+    return yaml(release, 1)
+        .replace("bootstrap: true", "bootstrap: " + forms)
+        .replace(
+            "kafka: {replicas: 1, storage: {size: 10Gi}}",
+            ("controllers: {roles: [controller], firstNodeId: 0, replicas: %s, storage: {size: 1Gi}},"
+                    + " brokers: {roles: [broker], firstNodeId: 100, replicas: %s, storage: {size: 10Gi}}")
+                .formatted(controllers, brokers));
+  }
+
+  @Reproduces(
+      value = {},
+      from = "4.1")
+  void scalesDedicatedControllersToThree(String release) throws Exception {
+    String three = dedicatedRolesYaml(release, false, 3, 3);
+    try (EmittedCluster cluster =
+        EmittedCluster.growing(release, dedicatedRolesYaml(release, true, 1, 3), three)) {
+      cluster.boot();
+      LiveTraffic traffic = cluster.write("live", cluster.plainClient(9092));
+      cluster.change(three);
+      CompletableFuture<String> program = CompletableFuture.supplyAsync(cluster::provision);
+      cluster.add(List.of("kafka-controllers-1", "kafka-controllers-2"));
+      LabClient client = cluster.as(cluster.plainClient(9092));
+      client.awaitQuorum(3, 3);
+      program.join();
+      cluster.roll(traffic);
+      assertEquals(Set.of(0, 1, 2), client.awaitQuorum(3, 3).voters());
+      cluster.node("kafka-controllers-0").kill();
+      assertEquals(3, client.createTopic("later").replicationFactor());
+      assertNothingLost(traffic);
+    }
+  }
+
+  /** The quorum does not change, so this works on every release. */
+  @Reproduces({})
+  void scalesDedicatedBrokersToThree(String release) throws Exception {
+    String three = dedicatedRolesYaml(release, false, 1, 3);
+    try (EmittedCluster cluster =
+        EmittedCluster.growing(release, dedicatedRolesYaml(release, true, 1, 1), three)) {
+      cluster.boot();
+      LabClient client = cluster.as(cluster.plainClient(9092));
+      client.createTopic("old", 12, 1);
+      client.produce("old", 1000);
+      assertEquals(1000, client.consume("old", "readers", 1000));
+      LiveTraffic traffic = cluster.write("live", cluster.plainClient(9092));
+      cluster.change(three);
+      CompletableFuture<String> program = CompletableFuture.supplyAsync(cluster::provision);
+      cluster.add(List.of("kafka-brokers-1", "kafka-brokers-2"));
+      program.join();
+      for (String topic : List.of("old", "live", "__consumer_offsets")) {
+        for (LabClient.Partition partition : client.partitions(topic)) {
+          assertEquals(Set.of(100, 101, 102), partition.replicas(), topic);
+        }
+      }
+      cluster.roll(traffic);
+      cluster.node("kafka-brokers-0").kill();
+      traffic.awaitWrites();
+      assertEquals(1000, client.consume("old", "others", 1000));
+      assertNothingLost(traffic);
+    }
+  }
+}

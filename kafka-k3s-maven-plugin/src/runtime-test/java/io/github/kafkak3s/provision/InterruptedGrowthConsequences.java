@@ -1,0 +1,118 @@
+package io.github.kafkak3s.provision;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import io.github.kafkak3s.brokers.rehearse.LiveTraffic;
+import io.github.kafkak3s.brokers.rehearse.Rehearsal.Traffic;
+import io.github.kafkak3s.lab.BareNode;
+import io.github.kafkak3s.lab.EmittedCluster;
+import io.github.kafkak3s.lab.LabClient;
+import io.github.kafkak3s.lab.Reproduces;
+import java.util.List;
+import java.util.Set;
+import java.util.concurrent.CompletableFuture;
+
+/**
+ * Kills a Kafka node and the provisioner at each stage of scaling from one node to three, while
+ * clients keep producing.
+ */
+class InterruptedGrowthConsequences {
+  private static final int OLD_RECORDS = 100_000;
+  private static final String COPY_RATE = "leader.replication.throttled.rate";
+
+  /** An upper bound for a failover, in ms. */
+  private static final long MAX_FAILOVER = 20_000;
+
+  @Reproduces(
+      value = {},
+      from = "4.1")
+  void kafka0IsKilledAtEachStep(String release) throws Exception {
+    scaleUpWhileKilling("kafka-0", release);
+  }
+
+  @Reproduces(
+      value = {},
+      from = "4.1")
+  void kafka1IsKilledAtEachStep(String release) throws Exception {
+    scaleUpWhileKilling("kafka-1", release);
+  }
+
+  @Reproduces(
+      value = {},
+      from = "4.1")
+  void kafka2IsKilledAtEachStep(String release) throws Exception {
+    scaleUpWhileKilling("kafka-2", release);
+  }
+
+  private static void scaleUpWhileKilling(String victim, String release) throws Exception {
+    String three = GrowthConsequences.yaml(release, 3);
+    try (EmittedCluster cluster =
+        EmittedCluster.growing(release, GrowthConsequences.yaml(release, 1), three)) {
+      cluster.boot();
+      LabClient client = cluster.as(cluster.plainClient(9092));
+      client.createTopic("old", 12, 1, "leader.replication.throttled.replicas=*");
+      client.produce("old", OLD_RECORDS);
+      client.alterBroker(0, COPY_RATE, "20000");
+      LiveTraffic traffic = cluster.write("live", cluster.plainClient(9092));
+
+      cluster.change(three);
+      cluster.add(List.of("kafka-1", "kafka-2"));
+      kill("before the new controllers vote", victim, cluster, traffic);
+
+      // Delay the third pod, so the quorum has two voters and needs both.
+      BareNode late =
+          cluster.node(victim.equals("kafka-2") ? "kafka-1" : "kafka-2").kill();
+      CompletableFuture<String> program = CompletableFuture.supplyAsync(cluster::provision);
+      client.awaitQuorum(2, 2);
+      kill("while two controllers vote", victim, cluster, traffic);
+      late.start();
+      client.awaitQuorum(3, 3);
+
+      while (client.partitions("old").stream().noneMatch(old -> old.replicas().size() == 3)) {
+        Thread.sleep(100);
+      }
+      kill("while replicas are copied", victim, cluster, traffic);
+      client.awaitQuorum(3, 3);
+
+      traffic.awaitSettled(60_000);
+      if (!victim.equals("kafka-0")) {
+        cluster.node("kafka-0").stop();
+        kill("while kafka-0 restarts", victim, cluster, traffic);
+        cluster.node("kafka-0").start();
+        client.awaitQuorum(3, 3);
+      }
+      assertTrue(
+          client.partitions("old").stream().anyMatch(old -> old.inSync().size() < 3),
+          "the replicas caught up too early");
+
+      client.alterBroker(0, COPY_RATE, "100000000");
+      program.join();
+      kill("at the end", victim, cluster, traffic);
+      assertEquals(Set.of(0, 1, 2), client.awaitQuorum(3, 3).voters());
+      for (LabClient.Partition partition : client.partitions("old")) {
+        assertEquals(Set.of(0, 1, 2), partition.replicas());
+      }
+      assertEquals("2", client.topicOptions("old").get("min.insync.replicas").value());
+      assertEquals(OLD_RECORDS, client.consume("old", "readers", OLD_RECORDS));
+      Traffic seen = GrowthConsequences.assertNothingLost(traffic);
+      System.out.printf("Kafka %s: acknowledged %s, lost 0%n", release, seen.acknowledged());
+    }
+  }
+
+  /** Kills a node and the provisioner, restarts both, and prints the impact on writes. */
+  private static void kill(String when, String pod, EmittedCluster cluster, LiveTraffic traffic)
+      throws Exception {
+    traffic.awaitWrites();
+    traffic.nextPause();
+    cluster.killProvisioning();
+    cluster.node(pod).kill();
+    boolean continues = traffic.writesWithin(MAX_FAILOVER);
+    long pause = traffic.nextPause();
+    cluster.node(pod).start();
+    traffic.awaitWrites();
+    System.out.printf(
+        "%s is killed %s: writes %s%n",
+        pod, when, continues ? "pause for " + pause + " ms" : "wait until it is back");
+  }
+}

@@ -1,0 +1,46 @@
+package io.github.kafkak3s.provision;
+
+import static org.junit.jupiter.api.DynamicContainer.dynamicContainer;
+
+import io.github.kafkak3s.lab.LabBundles;
+import java.util.List;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.DynamicContainer;
+import org.junit.jupiter.api.DynamicTest;
+import org.junit.jupiter.api.TestFactory;
+
+/** Runs the provisioner against every supported Kafka release. */
+class ProvisionConsequences {
+  /** Returns the cases for a release. */
+  private interface Cases {
+    Stream<DynamicTest> on(String release) throws Exception;
+  }
+
+  @TestFactory
+  Stream<DynamicContainer> topics() {
+    return onEach(ProvisionCases::on);
+  }
+
+  @TestFactory
+  Stream<DynamicContainer> users() {
+    return onEach(ProvisionUserCases::on);
+  }
+
+  @TestFactory
+  Stream<DynamicContainer> moves() {
+    return onEach(ProvisionMoveCases::on);
+  }
+
+  private static Stream<DynamicContainer> onEach(Cases cases) {
+    String selected = System.getProperty("kafka-k3s.lab", "");
+    return LabBundles.RELEASES.stream()
+        .filter(release -> selected.isEmpty() || List.of(selected.split(",")).contains(release))
+        .map(release -> {
+          try {
+            return dynamicContainer("Kafka " + release, cases.on(release));
+          } catch (Exception e) {
+            throw new IllegalStateException(e);
+          }
+        });
+  }
+}

@@ -1,0 +1,348 @@
+package io.github.kafkak3s.provision;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+import static org.junit.jupiter.api.DynamicTest.dynamicTest;
+
+import io.github.kafkak3s.lab.BareNode;
+import io.github.kafkak3s.lab.BareNodes;
+import io.github.kafkak3s.lab.BareOptions;
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.concurrent.Callable;
+import java.util.concurrent.Future;
+import java.util.concurrent.TimeUnit;
+import java.util.stream.Stream;
+import org.apache.kafka.clients.admin.Admin;
+import org.apache.kafka.clients.admin.Config;
+import org.apache.kafka.clients.admin.ConfigEntry;
+import org.apache.kafka.clients.admin.NewPartitionReassignment;
+import org.apache.kafka.clients.admin.NewTopic;
+import org.apache.kafka.clients.admin.OffsetSpec;
+import org.apache.kafka.clients.producer.KafkaProducer;
+import org.apache.kafka.clients.producer.Producer;
+import org.apache.kafka.clients.producer.ProducerRecord;
+import org.apache.kafka.clients.producer.RecordMetadata;
+import org.apache.kafka.common.Node;
+import org.apache.kafka.common.TopicPartition;
+import org.apache.kafka.common.TopicPartitionInfo;
+import org.apache.kafka.common.config.ConfigResource;
+import org.apache.kafka.common.serialization.ByteArraySerializer;
+import org.junit.jupiter.api.DynamicTest;
+
+/**
+ * The provisioner moves replicas between four real brokers, the last of which has two disks. The
+ * cases share the brokers and run in order.
+ */
+final class ProvisionMoveCases {
+  private static final String MAIN = "io.github.kafkak3s.provision.Provision";
+  private static final String ORDERS = "topic orders partitions=4 replicas=3";
+
+  /** Has fewer replicas than the cluster's {@code min.insync.replicas}. */
+  private static final String CACHE = "topic cache partitions=4 replicas=1";
+
+  /** Slow enough that a copy is still running when the test acts. */
+  private static final String SLOW = "throttle 10000";
+
+  private static final int RECORDS_PER_PARTITION = 30;
+  private static final int RECORD_BYTES = 100_000;
+  private static final int TIMEOUT_SECONDS = 180;
+
+  private final BareNodes nodes;
+  private final List<BareNode> brokers = new ArrayList<>();
+  private final Admin admin;
+  private final Producer<byte[], byte[]> producer;
+  private int runs;
+
+  private ProvisionMoveCases(BareNodes nodes) {
+    this.nodes = nodes;
+    Map<String, Object> client = Map.of("bootstrap.servers", address(0));
+    this.admin = Admin.create(client);
+    this.producer =
+        new KafkaProducer<>(client, new ByteArraySerializer(), new ByteArraySerializer());
+  }
+
+  /** Returns the cases for a Kafka release; the brokers run until the stream is closed. */
+  static Stream<DynamicTest> on(String release) throws Exception {
+    ProvisionMoveCases cases = new ProvisionMoveCases(BareNodes.of(release));
+    return Stream.of(
+            dynamicTest("leaves an undeclared new broker empty", cases::leavesNewBrokerEmpty),
+            dynamicTest("fills an added broker although it is killed", cases::fillsAddedBroker),
+            dynamicTest("keeps a later manual placement", cases::keepsManualPlacement),
+            dynamicTest("cancels the copies of a reverted drain", cases::cancelsRevertedDrain),
+            dynamicTest("keeps a draining broker empty", cases::keepsDrainingBrokerEmpty),
+            dynamicTest("refills a broker after its drain is reverted", cases::refillsAfterRevert),
+            dynamicTest("lowers and raises a replication factor", cases::changesFactor),
+            dynamicTest("reports a broker that was removed too early", cases::reportsEarlyRemoval),
+            dynamicTest("unregisters a drained and removed broker", cases::unregistersBroker))
+        .onClose(cases::close);
+  }
+
+  private void leavesNewBrokerEmpty() throws Exception {
+    for (int id = 0; id < 4; id++) {
+      BareOptions options = (id == 0 ? nodes.combined(0, 0) : nodes.broker(id, 0))
+          .with("advertised.listeners", "PLAINTEXT://" + address(id));
+      if (id == 3) {
+        options =
+            options.with("log.dirs", options.get("log.dirs") + "," + nodes.root() + "/second");
+      }
+      brokers.add(nodes.node(id, options).format().start());
+    }
+    await(() -> admin.describeCluster().nodes().get().size() == 4);
+    admin
+        .createTopics(List.of(
+            new NewTopic(
+                "orders",
+                Map.of(
+                    0,
+                    List.of(0, 1, 2),
+                    1,
+                    List.of(1, 2, 0),
+                    2,
+                    List.of(2, 0, 1),
+                    3,
+                    List.of(0, 2, 1))),
+            new NewTopic(
+                "cache", Map.of(0, List.of(0), 1, List.of(1), 2, List.of(2), 3, List.of(1)))))
+        .all()
+        .get();
+    List<Future<RecordMetadata>> writes = new ArrayList<>();
+    for (int record = 0; record < 4 * RECORDS_PER_PARTITION; record++) {
+      for (String topic : List.of("orders", "cache")) {
+        writes.add(
+            producer.send(new ProducerRecord<>(topic, record % 4, null, new byte[RECORD_BYTES])));
+      }
+    }
+    for (Future<RecordMetadata> write : writes) {
+      write.get();
+    }
+    assertFalse(start(ORDERS, CACHE).end(0).contains("move "));
+  }
+
+  private void fillsAddedBroker() throws Exception {
+    start(ORDERS, CACHE, "added 3", SLOW).killAfter("move ");
+    assertCacheIsWritableDuringItsCopy();
+    start(ORDERS, CACHE, "added 3").end(0);
+    assertBalanced();
+    assertNoThrottlesOrMarks();
+    await(() -> partitions("orders").stream()
+        .allMatch(each -> each.replicas().get(0).equals(each.leader())));
+  }
+
+  private void assertCacheIsWritableDuringItsCopy() throws Exception {
+    TopicPartition moving =
+        admin.listPartitionReassignments().reassignments().get().keySet().stream()
+            .filter(each -> each.topic().equals("cache"))
+            .findFirst()
+            .orElseThrow();
+    producer
+        .send(new ProducerRecord<>("cache", moving.partition(), null, new byte[1]))
+        .get(30, TimeUnit.SECONDS);
+    assertEquals(1, partitions("cache").get(moving.partition()).isr().size());
+  }
+
+  private void keepsManualPlacement() throws Exception {
+    TopicPartitionInfo partition = partitions("orders").stream()
+        .filter(each -> each.replicas().stream().anyMatch(broker -> broker.id() == 3))
+        .findFirst()
+        .orElseThrow();
+    admin
+        .alterPartitionReassignments(Map.of(
+            new TopicPartition("orders", partition.partition()),
+            Optional.of(new NewPartitionReassignment(List.of(0, 1, 2)))))
+        .all()
+        .get();
+    assertFalse(start(ORDERS, CACHE, "added 3").end(0).contains("move "));
+    assertEquals(2, replicaCounts("orders").get(3));
+  }
+
+  private void cancelsRevertedDrain() throws Exception {
+    start(ORDERS, CACHE, "drain 3", SLOW).killAfter("move ");
+    String log = start(ORDERS, CACHE).end(0);
+    assertTrue(log.contains("cancel the copy of "), log);
+    assertBalanced();
+    assertNoThrottlesOrMarks();
+  }
+
+  private void keepsDrainingBrokerEmpty() throws Exception {
+    Run run = start(List.of("--move"), ORDERS, CACHE, "drain 3");
+    run.awaitLine("The cluster matches the declared state.");
+    assertEquals(Set.of(0, 1, 2), replicaCounts("orders", "cache").keySet());
+    admin
+        .createTopics(List.of(new NewTopic("late", Map.of(0, List.of(3)))))
+        .all()
+        .get();
+    run.awaitLine("move late-0 from [3]");
+    await(() -> !replicaCounts("late").containsKey(3)
+        && overrides(new ConfigResource(ConfigResource.Type.TOPIC, "late")).isEmpty());
+    run.kill();
+    admin.deleteTopics(List.of("late")).all().get();
+  }
+
+  /** The state has no {@code added} line, as after {@code git revert}. */
+  private void refillsAfterRevert() throws Exception {
+    start(ORDERS, CACHE).end(0);
+    assertEquals(3, replicaCounts("orders").get(3));
+    assertEquals(1, replicaCounts("cache").get(3));
+    assertNoThrottlesOrMarks();
+  }
+
+  private void changesFactor() throws Exception {
+    String lower = "topic orders partitions=4 replicas=2";
+    String refused = start(lower, CACHE).end(2);
+    assertTrue(refused.contains("Topic orders has the replication factor 3, but 2 is"), refused);
+    start(lower, "shrink orders", CACHE).end(0);
+    partitions("orders").forEach(each -> assertEquals(2, each.replicas().size()));
+    start(ORDERS, CACHE).end(0);
+    partitions("orders").forEach(each -> assertEquals(3, each.isr().size()));
+  }
+
+  private void reportsEarlyRemoval() throws Exception {
+    brokers.get(3).stop();
+    String log = start(ORDERS, CACHE, "removed 3").end(1);
+    assertTrue(log.contains("Only a removed broker has the records of cache-"), log);
+    assertFalse(log.contains("unregister broker"), log);
+    assertEquals(Map.of(0, 4, 1, 4, 2, 4), replicaCounts("orders"));
+  }
+
+  private void unregistersBroker() throws Exception {
+    brokers.get(3).startAndAwaitClientPort();
+    assertTrue(start(ORDERS, CACHE, "drain 3").end(0).contains("broker 3 is empty"));
+    brokers.get(3).stop();
+    assertTrue(start(ORDERS, CACHE, "removed 3").end(0).contains("unregister broker 3"));
+    assertFalse(start(ORDERS, CACHE, "removed 3").end(0).contains("unregister broker"));
+    for (String topic : List.of("orders", "cache")) {
+      for (int number = 0; number < 4; number++) {
+        TopicPartition id = new TopicPartition(topic, number);
+        long end = admin
+            .listOffsets(Map.of(id, OffsetSpec.latest()))
+            .partitionResult(id)
+            .get()
+            .offset();
+        assertTrue(end >= RECORDS_PER_PARTITION, id + " ends at " + end);
+      }
+    }
+  }
+
+  private void assertBalanced() throws Exception {
+    assertEquals(Map.of(0, 3, 1, 3, 2, 3, 3, 3), replicaCounts("orders"));
+    assertEquals(Map.of(0, 1, 1, 1, 2, 1, 3, 1), replicaCounts("cache"));
+  }
+
+  private void assertNoThrottlesOrMarks() throws Exception {
+    List<ConfigResource> resources = new ArrayList<>();
+    for (int id = 0; id < 4; id++) {
+      resources.add(new ConfigResource(ConfigResource.Type.BROKER, Integer.toString(id)));
+    }
+    resources.add(new ConfigResource(ConfigResource.Type.TOPIC, "orders"));
+    resources.add(new ConfigResource(ConfigResource.Type.TOPIC, "cache"));
+    for (ConfigResource resource : resources) {
+      await(() -> overrides(resource).isEmpty());
+    }
+  }
+
+  private List<ConfigEntry> overrides(ConfigResource resource) throws Exception {
+    Config config = admin.describeConfigs(List.of(resource)).all().get().get(resource);
+    return config.entries().stream()
+        .filter(entry -> entry.source() == ConfigEntry.ConfigSource.DYNAMIC_BROKER_CONFIG
+            || entry.source() == ConfigEntry.ConfigSource.DYNAMIC_TOPIC_CONFIG)
+        .toList();
+  }
+
+  private List<TopicPartitionInfo> partitions(String topic) throws Exception {
+    return admin.describeTopics(List.of(topic)).allTopicNames().get().get(topic).partitions();
+  }
+
+  private Map<Integer, Integer> replicaCounts(String... topics) throws Exception {
+    Map<Integer, Integer> counts = new TreeMap<>();
+    for (String topic : topics) {
+      for (TopicPartitionInfo partition : partitions(topic)) {
+        for (Node broker : partition.replicas()) {
+          counts.merge(broker.id(), 1, Integer::sum);
+        }
+      }
+    }
+    return counts;
+  }
+
+  private String address(int broker) {
+    return nodes.address(broker) + ":" + BareNodes.CLIENT_PORT;
+  }
+
+  private static void await(Callable<Boolean> condition) throws Exception {
+    long end = System.nanoTime() + TimeUnit.SECONDS.toNanos(TIMEOUT_SECONDS);
+    while (!condition.call()) {
+      assertTrue(System.nanoTime() < end, "timed out");
+      Thread.sleep(200);
+    }
+  }
+
+  private Run start(String... state) throws IOException {
+    return start(List.of(), state);
+  }
+
+  /** Starts the provisioner as a process, with the client jars of the release. */
+  private Run start(List<String> options, String... state) throws IOException {
+    Path directory = Files.createDirectory(nodes.root().resolve("provision-" + runs));
+    runs++;
+    List<String> lines = new ArrayList<>(List.of(state));
+    lines.add("default min.insync.replicas=2");
+    List<String> arguments = new ArrayList<>(options);
+    arguments.add(Files.write(directory.resolve("cluster.state"), lines).toString());
+    arguments.add(
+        Files.writeString(directory.resolve("client.properties"), "bootstrap.servers=" + address(0))
+            .toString());
+    Path log = directory.resolve("log");
+    List<String> command = nodes.machine().command("-Xmx64m", MAIN, arguments);
+    return new Run(nodes.machine().launch(command, directory, Map.of(), log), log);
+  }
+
+  private void close() {
+    producer.close();
+    admin.close();
+    try {
+      nodes.close();
+    } catch (IOException e) {
+      throw new UncheckedIOException(e);
+    }
+  }
+
+  /** A running provisioner. */
+  private record Run(Process process, Path log) {
+    void awaitLine(String text) throws Exception {
+      long end = System.nanoTime() + TimeUnit.SECONDS.toNanos(TIMEOUT_SECONDS);
+      while (!Files.readString(log).contains(text)) {
+        assertTrue(process.isAlive() && System.nanoTime() < end, Files.readString(log));
+        Thread.sleep(100);
+      }
+    }
+
+    void killAfter(String text) throws Exception {
+      awaitLine(text);
+      kill();
+    }
+
+    void kill() throws InterruptedException {
+      process.destroyForcibly().waitFor();
+    }
+
+    /** Waits for an exit code, and returns the log. */
+    String end(int exit) throws Exception {
+      boolean hasEnded = process.waitFor(TIMEOUT_SECONDS, TimeUnit.SECONDS);
+      kill();
+      String output = Files.readString(log);
+      assertTrue(hasEnded, output);
+      assertEquals(exit, process.exitValue(), output);
+      return output;
+    }
+  }
+}

@@ -1,0 +1,19 @@
+package io.github.kafkak3s.provision;
+
+import io.github.kafkak3s.lab.LabBundles;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.DynamicTest;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.TestFactory;
+import org.junit.jupiter.api.condition.EnabledOnOs;
+import org.junit.jupiter.api.condition.OS;
+
+/** Runs the provisioner against one Kafka release; {@link ProvisionConsequences} covers all. */
+@EnabledOnOs(value = OS.LINUX, disabledReason = "one loopback address per node")
+@Tag("slow")
+class ProvisionTest {
+  @TestFactory
+  Stream<DynamicTest> topics() throws Exception {
+    return ProvisionCases.on(LabBundles.RELEASE);
+  }
+}

@@ -1,0 +1,506 @@
+package io.github.kafkak3s.provision;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+import static org.junit.jupiter.api.DynamicTest.dynamicTest;
+
+import io.github.kafkak3s.CaseFiles;
+import io.github.kafkak3s.brokers.local.LocalBundles;
+import io.github.kafkak3s.brokers.local.LocalCluster;
+import io.github.kafkak3s.brokers.local.LocalSettings;
+import io.github.kafkak3s.brokers.local.LocalSettings.Addressing;
+import io.github.kafkak3s.brokers.local.Provisioner;
+import io.github.kafkak3s.brokers.local.UserClient;
+import io.github.kafkak3s.core.certificates.Authority;
+import io.github.kafkak3s.core.certificates.Authority.KeyKind;
+import io.github.kafkak3s.core.certificates.Identity;
+import io.github.kafkak3s.manifests.ManifestModel;
+import java.io.IOException;
+import java.net.InetAddress;
+import java.net.ServerSocket;
+import java.net.Socket;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.security.KeyStore;
+import java.security.cert.X509Certificate;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Properties;
+import java.util.TreeMap;
+import java.util.concurrent.TimeUnit;
+import java.util.stream.Stream;
+import javax.net.ssl.KeyManagerFactory;
+import javax.net.ssl.SSLContext;
+import javax.security.auth.x500.X500Principal;
+import org.apache.kafka.clients.admin.Admin;
+import org.apache.kafka.clients.admin.ScramCredentialInfo;
+import org.apache.kafka.clients.admin.ScramMechanism;
+import org.apache.kafka.clients.admin.UserScramCredentialUpsertion;
+import org.junit.jupiter.api.DynamicTest;
+
+/**
+ * The provisioner applies passwords, ACLs and quotas to a broker that runs a bundle with TLS and
+ * authentication. The cases share the broker, but no users.
+ */
+final class ProvisionUserCases {
+  private static final String MAIN = "io.github.kafkak3s.provision.Provision";
+  private static final String DONE = "The cluster matches the declared state.";
+  private static final String REFUSED = "SaslAuthenticationException";
+  private static final int IMPOSSIBLE = 2;
+
+  private final Path directory;
+  private final LocalCluster cluster;
+
+  /** Every password that was ever declared, by user. */
+  private final Map<String, byte[]> passwords = new TreeMap<>();
+
+  private final List<String> secrets = new ArrayList<>();
+  private int runs;
+
+  private ProvisionUserCases(Path directory, LocalCluster cluster) {
+    this.directory = directory;
+    this.cluster = cluster;
+  }
+
+  /** Returns the cases for a Kafka release; the broker runs until the stream is closed. */
+  static Stream<DynamicTest> on(String release) throws Exception {
+    // Kafka's SCRAM client formats numbers in the default locale; brokers reject non-ASCII digits.
+    Locale before = Locale.getDefault();
+    Locale.setDefault(Locale.ROOT);
+    Path directory = CaseFiles.forkDirectory("provision-users").resolve(release);
+    ProvisionUserCases cases =
+        new ProvisionUserCases(directory, cluster("secured", release, directory));
+    return Stream.of(
+            dynamicTest("waits for a cluster that is not up yet", cases::waits),
+            dynamicTest("creates a user, and changes nothing in a second run", cases::creates),
+            dynamicTest("sets only the password that changed", cases::changesPassword),
+            dynamicTest("grants and revokes permissions", cases::changesPermissions),
+            dynamicTest("denies access, optionally per host", cases::denies),
+            dynamicTest("changes and removes quotas", cases::changesQuotas),
+            dynamicTest("adds deny rules first and removes them last", cases::changesDenials),
+            dynamicTest("deletes the password, ACLs and quotas of an absent user", cases::deletes),
+            dynamicTest("deletes passwords of two mechanisms", cases::deletesBothMechanisms),
+            dynamicTest("reports an untrusted certificate", cases::reportsUntrustedCertificate),
+            dynamicTest("accepts unusual names and passwords", cases::acceptsUnusualCredentials),
+            dynamicTest("refuses passwords that clients cannot send", cases::refusesPasswords),
+            dynamicTest("sets passwords when a topic fails", cases::continuesAfterFailure),
+            dynamicTest("tolerates a concurrent run", cases::toleratesConcurrentRun),
+            dynamicTest("creates a hundred topics", cases::createsManyTopics),
+            dynamicTest("leaks no password", cases::leaksNoPassword),
+            dynamicTest(
+                "identifies users by certificate",
+                () -> cases.identifiesUsersByCertificate(release)))
+        .onClose(() -> {
+          cases.cluster.close();
+          Locale.setDefault(before);
+        });
+  }
+
+  private static LocalCluster cluster(String bundle, String release, Path directory)
+      throws Exception {
+    ManifestModel observed = LocalBundles.golden(bundle);
+    return LocalCluster.prepare(
+        observed,
+        observed.clusters().get(0),
+        LocalBundles.jars(release),
+        new LocalSettings(directory.resolve(bundle), Addressing.OWN_PORTS, Optional.empty(), true));
+  }
+
+  private void waits() throws Exception {
+    declare("early", "first");
+    Run run = start("user early");
+    run.awaitLine("waiting for the cluster: ");
+    LocalBundles.startAndAwaitReady(cluster);
+    assertEquals(List.of("set the password of user early", DONE), run.end(0));
+  }
+
+  private void creates() throws Exception {
+    declare("shop", "secret of the shop");
+    String[] state = {
+      "topic placed",
+      "topic billed",
+      "user shop producer_byte_rate=10485760",
+      "allow shop write topic placed",
+      "allow shop write transactional-id shop-*"
+    };
+    assertEquals(
+        List.of(
+            "create topic placed",
+            "create topic billed",
+            "user shop: producer_byte_rate=10485760",
+            "allow User:shop write topic placed",
+            "allow User:shop write transactional-id shop-*",
+            "set the password of user shop",
+            DONE),
+        run(0, state));
+    assertEquals(List.of(DONE), run(0, state));
+    UserClient shop = client("shop", "secret of the shop");
+    assertEquals(UserClient.DONE, shop.write("placed", "one"));
+    assertEquals(UserClient.DONE, shop.transact("placed", "one", "shop-1"));
+    assertEquals("TransactionalIdAuthorizationException", shop.transact("placed", "one", "other"));
+    assertEquals("TopicAuthorizationException", shop.write("billed", "one"));
+  }
+
+  private void changesPassword() throws Exception {
+    declare("changed", "before");
+    declare("same", "always");
+    String[] state = {"user changed", "user same", "allow changed write topic placed"};
+    run(0, state);
+    declare("changed", "after");
+    assertEquals(List.of("set the password of user changed", DONE), run(0, state));
+    assertEquals(REFUSED, client("changed", "before").write("placed", "one"));
+    assertEquals(UserClient.DONE, client("changed", "after").write("placed", "one"));
+  }
+
+  private void changesPermissions() throws Exception {
+    declare("reader", "reads");
+    run(0, "user reader", "allow reader read topic placed", "allow reader read group mine");
+    assertEquals("one", client("reader", "reads").read("placed", "mine"));
+    assertEquals(
+        List.of(
+            DONE,
+            "allow User:reader read topic place*",
+            "no longer allow User:reader read group mine",
+            "no longer allow User:reader read topic placed"),
+        run(0, "user reader", "allow reader read topic place*").stream()
+            .sorted()
+            .toList());
+    assertEquals("GroupAuthorizationException", client("reader", "reads").read("placed", "mine"));
+  }
+
+  private void denies() throws Exception {
+    declare("guest_1@example.org", "guest");
+    String user = "guest_1@example.org";
+    String[] state = {
+      "user " + user,
+      "allow " + user + " write topic *",
+      "deny " + user + " write topic billed",
+      "deny " + user + " write topic placed 192.0.2.9"
+    };
+    assertEquals(
+        List.of(
+            "deny User:" + user + " write topic billed",
+            "deny User:" + user + " write topic placed from 192.0.2.9",
+            "allow User:" + user + " write topic *",
+            "set the password of user " + user,
+            DONE),
+        run(0, state));
+    assertEquals(List.of(DONE), run(0, state));
+    UserClient guest = client(user, "guest");
+    assertEquals(UserClient.DONE, guest.write("placed", "one"));
+    assertEquals("TopicAuthorizationException", guest.write("billed", "one"));
+  }
+
+  /** The user never has more access during the change than before or after it. */
+  private void changesDenials() throws Exception {
+    declare("partner", "partner");
+    String[] state = {
+      "user partner",
+      "allow partner read topic place*",
+      "allow partner read group *",
+      "deny partner read topic placed 127.0.0.1",
+      "deny partner read topic placed 192.0.2.1"
+    };
+    List<String> changes = run(0, state);
+    assertEquals(
+        List.of(
+            "deny User:partner read topic placed from 127.0.0.1",
+            "deny User:partner read topic placed from 192.0.2.1"),
+        changes.subList(0, 2));
+    assertEquals(List.of(DONE), run(0, state));
+    assertEquals(
+        List.of("no longer deny User:partner read topic placed from 127.0.0.1", DONE),
+        run(0, state[0], state[1], state[2], state[4]));
+    assertEquals("one", client("partner", "partner").read("placed", "theirs"));
+    run(0, state[0], state[1], state[2], "deny partner read topic placed");
+    assertEquals(
+        "TopicAuthorizationException", client("partner", "partner").read("placed", "theirs"));
+  }
+
+  /** Bitnami's image creates users with both mechanisms; Kafka rejects deleting both at once. */
+  private void deletesBothMechanisms() throws Exception {
+    declare("both", "both");
+    run(0, "user both");
+    try (Admin admin = Admin.create(
+        UserClient.of(cluster.clientProperties(cluster.clientListener())).options())) {
+      admin
+          .alterUserScramCredentials(List.of(new UserScramCredentialUpsertion(
+              "both", new ScramCredentialInfo(ScramMechanism.SCRAM_SHA_256, 4096), "both")))
+          .all()
+          .get();
+    }
+    assertEquals(List.of("delete the password of user both", DONE), run(0, "user both absent"));
+    assertEquals(List.of(DONE), run(0, "user both absent"));
+  }
+
+  /** A failed TLS handshake must not be mistaken for a wrong password. */
+  private void reportsUntrustedCertificate() throws Exception {
+    declare("named", "named");
+    run(0, "user named");
+    Identity other = Authority.ofTests(KeyKind.EC)
+        .issue(new X500Principal("CN=other"), List.of("localhost"), List.of());
+    KeyStore keys = KeyStore.getInstance("PKCS12");
+    keys.load(null, null);
+    keys.setKeyEntry(
+        "other", other.key(), new char[0], other.chain().toArray(X509Certificate[]::new));
+    KeyManagerFactory managers =
+        KeyManagerFactory.getInstance(KeyManagerFactory.getDefaultAlgorithm());
+    managers.init(keys, new char[0]);
+    SSLContext tls = SSLContext.getInstance("TLS");
+    tls.init(managers.getKeyManagers(), null, null);
+    try (ServerSocket server =
+        tls.getServerSocketFactory().createServerSocket(0, 50, InetAddress.getLoopbackAddress())) {
+      Thread answers = new Thread(() -> {
+        while (!server.isClosed()) {
+          try (Socket client = server.accept()) {
+            client.getInputStream().read();
+          } catch (IOException e) {
+            // The client has rejected the certificate, or the test is over.
+          }
+        }
+      });
+      answers.start();
+      String servers = "localhost:" + server.getLocalPort();
+      List<String> output = startAt(servers, "user named", "topic named.anyway").end(IMPOSSIBLE);
+      assertEquals("create topic named.anyway", output.get(0));
+      String last = output.get(output.size() - 1);
+      assertTrue(
+          last.startsWith("failed: users cannot connect to " + servers + ": ")
+              && last.contains("PKIX path"),
+          output::toString);
+    }
+  }
+
+  private void changesQuotas() throws Exception {
+    declare("quick", "quick");
+    run(0, "user quick consumer_byte_rate=1000 producer_byte_rate=20000000");
+    assertEquals(
+        List.of(
+            "user quick: consumer_byte_rate=7 (was 1000), producer_byte_rate removed"
+                + " (was 20000000)",
+            DONE),
+        run(0, "user quick consumer_byte_rate=7"));
+    assertEquals(List.of(DONE), run(0, "user quick consumer_byte_rate=7"));
+  }
+
+  private void deletes() throws Exception {
+    declare("gone", "gone");
+    run(0, "user gone request_percentage=50", "allow gone write topic placed");
+    List<String> changes = run(0, "user gone absent");
+    assertEquals(
+        List.of(
+            DONE,
+            "delete the password of user gone",
+            "no longer allow User:gone write topic placed",
+            "user gone: request_percentage removed (was 50)"),
+        changes.stream().sorted().toList());
+    assertEquals(List.of(DONE), run(0, "user gone absent"));
+    assertEquals(REFUSED, client("gone", "gone").write("placed", "one"));
+  }
+
+  private void acceptsUnusualCredentials() throws Exception {
+    List<String> awkward = List.of(
+        "\"quoted\" 'twice'",
+        "back\\slash\\\\ and one at the end\\",
+        " blanks first and last ",
+        "a=b,c;d:e#f!g$h%i&j*k?l~m^n|o`p<q>r(s)t[u]v{w}x/y@z+",
+        "${tls:/etc:password}",
+        "x".repeat(3_000));
+    List<String> state = new ArrayList<>();
+    for (String password : awkward) {
+      String name = "0.a-" + state.size() + "x".repeat(58);
+      declare(name, password);
+      state.add("user " + name);
+    }
+    declare("typed", "with the line feed of an editor\n");
+    state.add("user typed");
+    run(0, state.toArray(String[]::new));
+    // The second run authenticates with each password, so it proves that they work.
+    assertEquals(List.of(DONE), run(0, state.toArray(String[]::new)));
+    assertEquals(
+        "TopicAuthorizationException",
+        client("typed", "with the line feed of an editor").write("placed", "one"));
+  }
+
+  private void refusesPasswords() throws Exception {
+    List<byte[]> refused = List.of(
+        new byte[0],
+        "\n".getBytes(StandardCharsets.UTF_8),
+        "zwei\nZeilen".getBytes(StandardCharsets.UTF_8),
+        "süß".getBytes(StandardCharsets.UTF_8),
+        new byte[] {'a', (byte) 0xff, 'b'});
+    for (byte[] password : refused) {
+      passwords.put("wrong", password);
+      assertEquals(
+          List.of(
+              "Everything is applied, except:",
+              "The password of user wrong is empty or contains characters other than printable"
+                  + " ASCII. Change the password in its Secret."),
+          run(IMPOSSIBLE, "user wrong"));
+    }
+  }
+
+  /** The broker rejects this value. In a real project, generate would have rejected it. */
+  private void continuesAfterFailure() throws Exception {
+    declare("patient", "patient");
+    List<String> output = run(
+        IMPOSSIBLE, "topic broken retention.ms=x", "user patient", "allow patient read group *");
+    assertTrue(output.contains("set the password of user patient"), output::toString);
+    assertTrue(
+        output.stream().anyMatch(line -> line.startsWith("failed: create topic broken ")),
+        output::toString);
+    assertEquals(
+        List.of("create topic broken retention.ms=5", DONE),
+        run(0, "topic broken retention.ms=5", "user patient", "allow patient read group *"));
+  }
+
+  private void toleratesConcurrentRun() throws Exception {
+    List<String> lines = new ArrayList<>();
+    for (int i = 0; i < 20; i++) {
+      declare("twin-" + i, "twin " + i);
+      lines.add("user twin-" + i + " consumer_byte_rate=" + (i + 1));
+      lines.add("allow twin-" + i + " read topic placed");
+    }
+    String[] state = lines.toArray(String[]::new);
+    Run one = start(state);
+    Run other = start(state);
+    one.end(0);
+    other.end(0);
+    assertEquals(List.of(DONE), run(0, state));
+  }
+
+  private void createsManyTopics() throws Exception {
+    String[] state = Stream.iterate(0, i -> i < 100, i -> i + 1)
+        .map(i -> "topic many." + i)
+        .toArray(String[]::new);
+    assertEquals(101, run(0, state).size());
+    assertEquals(List.of(DONE), run(0, state));
+  }
+
+  /** No password appears in the output of a run or in a world-readable file. */
+  private void leaksNoPassword() throws Exception {
+    assertTrue(secrets.size() > 30);
+    try (Stream<Path> files = Files.walk(directory)) {
+      for (Path file : files.filter(Files::isRegularFile).toList()) {
+        boolean isPrivate = !Files.getPosixFilePermissions(file).toString().contains("OTHERS_READ")
+            || file.startsWith(directory.resolve("passwords"));
+        if (!isPrivate && Files.size(file) < 1 << 20) {
+          String text = Files.readString(file, StandardCharsets.ISO_8859_1);
+          for (String secret : secrets) {
+            assertFalse(secret.length() > 8 && text.contains(secret), () -> file + ": " + secret);
+          }
+        }
+      }
+    }
+  }
+
+  private void identifiesUsersByCertificate(String release) throws Exception {
+    ManifestModel bundle = LocalBundles.golden("cert-manager");
+    // This is the last case, so the shared broker can stop.
+    cluster.close();
+    try (LocalCluster other = cluster("cert-manager", release, directory)) {
+      LocalBundles.startAndAwaitReady(other);
+      List<String> changes = provision(bundle, other);
+      assertTrue(changes.contains("allow User:CN=shop write topic orders"), changes::toString);
+      assertEquals(List.of(), provision(bundle, other));
+      UserClient shop = UserClient.of(other.users().orElseThrow().resolve("shop.properties"));
+      assertEquals("TopicAuthorizationException", shop.write("payments", "one"));
+    }
+  }
+
+  private static List<String> provision(ManifestModel bundle, LocalCluster cluster)
+      throws Exception {
+    Provisioner provisioner = Provisioner.start(bundle, cluster).orElseThrow();
+    long end = System.nanoTime() + TimeUnit.SECONDS.toNanos(180);
+    while (!provisioner.isDone() && System.nanoTime() < end) {
+      Thread.sleep(100);
+    }
+    return provisioner.end();
+  }
+
+  private void declare(String user, String password) {
+    passwords.put(user, password.getBytes(StandardCharsets.UTF_8));
+    secrets.add(password.strip());
+  }
+
+  /** Returns a client that has only the CA certificate, a user name and a password. */
+  private UserClient client(String user, String password) throws Exception {
+    Properties options =
+        UserClient.of(cluster.clientProperties(cluster.clientListener())).options();
+    options.keySet().removeIf(key -> key.toString().startsWith("ssl.keystore."));
+    options.put(
+        "sasl.jaas.config",
+        "org.apache.kafka.common.security.scram.ScramLoginModule required username=\"" + user
+            + "\" password=\"" + password + "\";");
+    return new UserClient(options);
+  }
+
+  private List<String> run(int exit, String... state) throws Exception {
+    return start(state).end(exit);
+  }
+
+  /** Starts the provisioner as a separate process, as in a pod. */
+  private Run start(String... state) throws Exception {
+    return startAt(cluster.bootstrapServers().get(cluster.clientListener()), state);
+  }
+
+  private Run startAt(String servers, String... state) throws Exception {
+    Path own = Files.createDirectories(directory.resolve("passwords").resolve("" + runs));
+    runs++;
+    for (Map.Entry<String, byte[]> password : passwords.entrySet()) {
+      Files.write(own.resolve(password.getKey()), password.getValue());
+    }
+    Path file = directory.resolve("state-" + runs);
+    Files.write(
+        file, Stream.concat(Stream.of("login scram-sha-512"), Stream.of(state)).toList());
+    String listener = cluster.clientListener();
+    Path errors = directory.resolve("errors-" + runs);
+    Process process = cluster.startChild(
+        MAIN,
+        "64m",
+        List.of(
+            file.toString(),
+            cluster.clientProperties(listener).toString(),
+            own.toString(),
+            servers),
+        errors);
+    Path output = directory.resolve("output-" + runs);
+    Thread reader = new Thread(() -> {
+      try {
+        Files.copy(process.getInputStream(), output);
+      } catch (IOException e) {
+        throw new IllegalStateException(e);
+      }
+    });
+    Files.deleteIfExists(output);
+    reader.start();
+    return new Run(process, reader, output);
+  }
+
+  /** A run of the program. */
+  private record Run(Process process, Thread reader, Path output) {
+    void awaitLine(String start) throws Exception {
+      long end = System.nanoTime() + TimeUnit.SECONDS.toNanos(180);
+      while (!Files.exists(output) || !Files.readString(output).contains(start)) {
+        assertTrue(process.isAlive() && System.nanoTime() < end);
+        Thread.sleep(100);
+      }
+    }
+
+    /** Waits for an exit code, and returns the output without the Kafka client's log lines. */
+    List<String> end(int exit) throws Exception {
+      assertTrue(process.waitFor(240, TimeUnit.SECONDS), () -> process + " still runs");
+      reader.join();
+      List<String> lines = Files.readAllLines(output);
+      assertEquals(exit, process.exitValue(), lines::toString);
+      return lines.stream()
+          .filter(line -> !line.contains(" ERROR ") && !line.startsWith("waiting for the cluster"))
+          .toList();
+    }
+  }
+}

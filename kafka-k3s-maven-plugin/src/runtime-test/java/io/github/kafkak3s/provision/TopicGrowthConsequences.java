@@ -1,0 +1,83 @@
+package io.github.kafkak3s.provision;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assumptions.assumeTrue;
+
+import io.github.kafkak3s.lab.BareNode;
+import io.github.kafkak3s.lab.EmittedCluster;
+import io.github.kafkak3s.lab.LabClient;
+import io.github.kafkak3s.lab.Reproduces;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Set;
+import java.util.concurrent.CompletableFuture;
+
+/** Tests increasing the {@code replicationFactor} of declared topics in a running cluster. */
+class TopicGrowthConsequences {
+  private static final int RECORDS = 300_000;
+
+  private static String yaml(String release, int replicas) {
+    return GrowthConsequences.yaml(release, 3).replace("false", "true") + """
+          topics:
+            large: {replicationFactor: %1$s, partitions: 1}
+            small: {replicationFactor: %1$s}
+        """.formatted(replicas);
+  }
+
+  /**
+   * Mounts a tmpfs with the given options on each disk. Returns false if mounting is not permitted.
+   */
+  private static boolean resize(List<Path> disks, String options) throws Exception {
+    boolean may = true;
+    for (Path disk : disks) {
+      may &= run("mount", "-t", "tmpfs", "-o", options, "tmpfs", disk.toString());
+    }
+    return may;
+  }
+
+  private static boolean run(String... command) throws Exception {
+    return new ProcessBuilder(command).inheritIO().start().waitFor() == 0;
+  }
+
+  private static int replicas(LabClient client, String topic) throws Exception {
+    return client.describeTopic(topic).replicationFactor();
+  }
+
+  @Reproduces({})
+  void reassignmentWaitsUntilDiskIsLargeEnough(String release) throws Exception {
+    try (EmittedCluster cluster = EmittedCluster.of(release, yaml(release, 1))) {
+      // At least one of these disks must receive a new replica, wherever the first replica is.
+      List<Path> disks = List.of(cluster.volume("kafka-1"), cluster.volume("kafka-2"));
+      for (Path disk : disks) {
+        Files.createDirectories(disk);
+      }
+      assumeTrue(resize(disks, "size=12m"));
+      try {
+        cluster.boot();
+        cluster.provision();
+        LabClient client = cluster.as(cluster.plainClient(9092));
+        client.produce("large", RECORDS);
+        client.produce("small", 1);
+        assertEquals(1, replicas(client, "small"));
+
+        cluster.change(yaml(release, 3));
+        CompletableFuture<String> program = CompletableFuture.supplyAsync(cluster::provision);
+        while (replicas(client, "small") < 3) {
+          Thread.sleep(100);
+        }
+        assertEquals(1, replicas(client, "large"));
+        resize(disks, "remount,size=512m");
+        program.join();
+        assertEquals(Set.of(0, 1, 2), client.partitions("large").get(0).inSync());
+        cluster.node("kafka-0").kill();
+        assertEquals(RECORDS, client.consume("large", "readers", RECORDS));
+      } finally {
+        cluster.pods().values().forEach(BareNode::kill);
+        for (Path disk : disks) {
+          run("umount", disk.toString());
+        }
+      }
+    }
+  }
+}

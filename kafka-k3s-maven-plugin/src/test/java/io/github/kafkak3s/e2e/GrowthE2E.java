@@ -1,0 +1,162 @@
+package io.github.kafkak3s.e2e;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertNotEquals;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import io.github.kafkak3s.Classpath;
+import io.github.kafkak3s.brokers.local.LocalBundles;
+import io.github.kafkak3s.lab.Runbook;
+import java.io.File;
+import java.io.IOException;
+import java.net.InetAddress;
+import java.net.ServerSocket;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.Order;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.extension.RegisterExtension;
+
+/** End-to-end tests of a cluster that starts with one node and therefore has a dynamic quorum. */
+@OnCluster
+class GrowthE2E {
+  @RegisterExtension
+  static final TestCluster testCluster = TestCluster.named("growth");
+
+  @Test
+  @Order(10)
+  void scalesFromOneNodeToThree() {
+    testCluster.runScenario("first apply of one node", Restarts.none(), () -> {
+      testCluster.writeKafkaYaml("""
+          version: %s
+          validatingAdmissionPolicy: true
+          nodePools:
+            kafka: {replicas: 1, %s}
+          config: {offsets.topic.num.partitions: 3, transaction.state.log.num.partitions: 3}
+          """.formatted(TestCluster.KAFKA, TestCluster.SMALL));
+      testCluster.deploy();
+      testCluster.startPlaintextClient();
+    });
+    testCluster.runScenario("one node becomes three", Restarts.of("kafka-0"), () -> {
+      testCluster.project().sh("cp -R deploy/kafka one-node").orFail();
+      testCluster.project().edit("replicas: 1", "replicas: 3");
+      testCluster.deploy();
+    });
+  }
+
+  @Test
+  @Order(20)
+  void admissionPolicyRejectsRevertedScaleUp() {
+    testCluster.runScenario("a reverted growth", Restarts.none(), () -> {
+      Command.Result revert = testCluster.project().sh("kubectl apply -k one-node");
+      assertNotEquals(0, revert.status(), revert::toString);
+      assertTrue(revert.errors().contains("denied request"), revert::toString);
+      assertEquals(
+          "3",
+          testCluster.namespace().kubectl("get", "sts/kafka", "-o", "jsonpath={.spec.replicas}"));
+      assertTrue(testCluster
+          .namespace()
+          .kubectl("get", "cm/kafka-config", "-o", "yaml")
+          .contains("kafka-2.properties"));
+      testCluster.apply();
+    });
+  }
+
+  @Test
+  @Order(30)
+  void transactionsWorkThroughForwardGoal() {
+    testCluster.runScenario(
+        "a Java producer with transactions through forward", Restarts.none(), () -> {
+          try (Command forward =
+              testCluster.project().startMvn("forward", "-Dkafka-k3s.forward.port=" + freePort())) {
+            Wait.until(
+                "forward is ready",
+                () -> forward.output().contains("For clients: ") || !forward.isAlive());
+            assertTrue(forward.isAlive(), forward::output);
+            String classPath = Stream.concat(
+                    LocalBundles.jars(TestCluster.KAFKA).classPath().stream(),
+                    Stream.of(Classpath.of(TransactionProgram.class)))
+                .map(Path::toString)
+                .collect(Collectors.joining(File.pathSeparator));
+            String read = testCluster
+                .project()
+                .start(List.of(
+                    Path.of(System.getProperty("java.home"), "bin", "java").toString(),
+                    "-XX:TieredStopAtLevel=1",
+                    "-cp",
+                    classPath,
+                    TransactionProgram.class.getName(),
+                    "target/kafka-k3s/forward/client.properties"))
+                .finish()
+                .orFail();
+            assertTrue(
+                read.contains(
+                    "Kafka " + TestCluster.KAFKA + " read [committed-0, committed-1, committed-2]"),
+                read);
+          }
+        });
+  }
+
+  /**
+   * The runbook forbids permitting the last leader to format its disk, so the test must permit
+   * kafka-0.
+   */
+  @Test
+  @Order(40)
+  void recoversWhenFirstNodeAndLeaderLoseDisks() {
+    while (testCluster.activeController("kafka-1") == 0) {
+      testCluster.runScenario(
+          "kafka-0 restarts, so that another controller leads",
+          Restarts.of("kafka-0"),
+          () -> testCluster.namespace().kubectl("delete", "pod", "kafka-0"));
+    }
+    int leader = testCluster.activeController("kafka-0");
+    String remaining = "kafka-" + (3 - leader);
+    testCluster.runScenario(
+        "grown cluster: lost disks of kafka-0 and of the last leader",
+        Restarts.of("kafka-" + leader).andAnyOf("kafka-0"),
+        () -> {
+          testCluster.loseDisks("kafka-0", "kafka-" + leader);
+          Wait.until(
+              "kafka-0 waits for a leader",
+              () -> testCluster
+                  .namespace()
+                  .kubectl("logs", "kafka-0", "-c", "format")
+                  .contains("waits until the others have a leader"));
+          Runbook page = Runbook.of("docs/replace-a-disk.md");
+          String state = run(page.block("quorum-state", "kafka-0", remaining));
+          assertTrue(state.matches("(?s).*\"leaderId\":(-1|" + leader + "),.*"), state);
+          run(page.block("touch ", "kafka-1", "kafka-0"));
+          String ask = page.block("sent a voter key", "kafka-1", "kafka-0");
+          Wait.until("the log of kafka-0 names its lost disk", () -> !run(ask).isEmpty());
+          String id = run(ask).replaceAll("(?s).*directoryId=([^)]+).*", "$1");
+          run(page.block("sed -i", "kafka-1", "kafka-0", "DIRECTORY_ID", id));
+          testCluster.awaitStatus();
+        });
+  }
+
+  /** Runs a runbook command block in the test's namespace. */
+  private static String run(String block) {
+    String own = block.replace("-n kafka ", "-n " + testCluster.namespace().name() + " ");
+    return testCluster.project().sh("set -e\n" + own).orFail();
+  }
+
+  /** Returns the first of three consecutive free ports, below the ephemeral port range. */
+  private static int freePort() {
+    return IntStream.iterate(19_092, port -> port + 3)
+        .filter(port -> IntStream.range(port, port + 3).allMatch(GrowthE2E::isFree))
+        .findFirst()
+        .orElseThrow();
+  }
+
+  private static boolean isFree(int port) {
+    try (ServerSocket socket = new ServerSocket(port, 1, InetAddress.getLoopbackAddress())) {
+      return socket.isBound();
+    } catch (IOException e) {
+      return false;
+    }
+  }
+}

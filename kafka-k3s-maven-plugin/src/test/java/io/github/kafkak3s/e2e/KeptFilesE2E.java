@@ -1,0 +1,124 @@
+package io.github.kafkak3s.e2e;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import io.github.kafkak3s.CaseFiles;
+import org.junit.jupiter.api.Order;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.extension.RegisterExtension;
+
+/**
+ * End-to-end tests that upgrade a released bundle to the defaults under which pods keep their
+ * configuration files, and then enable TLS.
+ */
+@OnCluster
+class KeptFilesE2E {
+  @RegisterExtension
+  static final TestCluster testCluster = TestCluster.named("kept");
+
+  private static Client plaintext;
+
+  @Test
+  @Order(10)
+  void deploysReleasedBundleWithPatch() {
+    testCluster.runScenario(
+        "first apply of a released bundle with a patch", Restarts.none(), () -> {
+          CaseFiles.texts(CaseFiles.group("released").resolve("patched-variable"))
+              .forEach((file, text) -> testCluster
+                  .project()
+                  .write(
+                      file,
+                      text.replace("drill-patched", testCluster.namespace().name())));
+          testCluster.apply();
+          plaintext = testCluster.startPlaintextClient();
+          testCluster.awaitRollout();
+          assertFalse(hasPatchedOption());
+        });
+  }
+
+  @Test
+  @Order(20)
+  void rollingUpdateAppliesNewerDefaults() {
+    testCluster.runScenario("rolling update from defaults 6 to 7", Restarts.rolling(), () -> {
+      testCluster.project().add("restart: drill");
+      String log = testCluster.deploy();
+      assertTrue(log.contains("newer defaults are applied"), log);
+      testCluster.awaitRollout();
+      assertTrue(hasPatchedOption());
+    });
+  }
+
+  @Test
+  @Order(30)
+  void containerRestartKeepsOldConfigWhileEnablingTls() {
+    Restarts restarts = Restarts.of("kafka-1", "kafka-2").andAnyOf("kafka-0");
+    testCluster.runScenario(
+        "adding TLS, step 1: a container ends before its turn", restarts, () -> {
+          testCluster.project().add("tls: {secret: kafka-tls, plaintext: used}");
+          testCluster.project().mvn("generate");
+          testCluster.applySecrets();
+          testCluster.apply();
+          // Pause the rolling update after its first pod.
+          String partition =
+              "{\"spec\":{\"updateStrategy\":{\"rollingUpdate\":{\"partition\":2}}}}";
+          testCluster.namespace().kubectl("patch", "statefulset", "kafka", "-p", partition);
+          testCluster.namespace().kubectl("annotate", "pod", "kafka-0", "drill=refresh-volumes");
+          Wait.until(
+              "kafka-2 is ready with TLS", () -> state("kafka-2").equals("kafka-tls 0 true"));
+          String uid = field("kafka-0", "{.metadata.uid}");
+          testCluster.namespace().exec("kafka-0", "kafka", "kill 1");
+          Wait.until(
+              "kafka-0 is ready again without TLS", () -> state("kafka-0").equals("1 true"));
+          assertEquals(uid, field("kafka-0", "{.metadata.uid}"));
+          testCluster.apply();
+        });
+  }
+
+  @Test
+  @Order(40)
+  void switchesInterNodeTrafficToTls() {
+    testCluster.runScenario("adding TLS, step 2: nodes use it", Restarts.rolling(), () -> {
+      testCluster.project().edit("plaintext: used", "plaintext: open");
+      testCluster.deploy();
+      String client = "bootstrap.servers=kafka-bootstrap:9095\nsecurity.protocol=SSL\n";
+      Issuer.startClient(
+          testCluster, client, testCluster.project().read("deploy/kafka/kafka-ca.crt"));
+    });
+  }
+
+  @Test
+  @Order(50)
+  void closesPlaintextListeners() {
+    testCluster.runScenario("adding TLS, step 3: plaintext is closed", Restarts.rolling(), () -> {
+      testCluster.stopClient(plaintext);
+      testCluster.project().edit(", plaintext: open", "");
+      testCluster.deploy();
+      testCluster.awaitStatus();
+    });
+  }
+
+  private static boolean hasPatchedOption() {
+    return testCluster
+        .namespace()
+        .exec("kafka-0", "kafka", "cat /proc/1/cmdline")
+        .contains("-Dpatched=true");
+  }
+
+  /** Returns a pod's mounted Secret, restart count and readiness. */
+  private static String state(String pod) {
+    String container = ".status.containerStatuses[0]";
+    return field(
+        pod,
+        "{.spec.volumes[*].secret.secretName} {%1$s.restartCount} {%1$s.ready}"
+            .formatted(container));
+  }
+
+  private static String field(String pod, String path) {
+    return testCluster
+        .namespace()
+        .kubectl("get", "pod", pod, "-o", "jsonpath=" + path)
+        .strip();
+  }
+}

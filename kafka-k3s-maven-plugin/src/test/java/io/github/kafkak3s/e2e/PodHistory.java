@@ -1,0 +1,40 @@
+package io.github.kafkak3s.e2e;
+
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import tools.jackson.databind.JsonNode;
+
+/** Counts the restarts of Kafka pods by comparing successive snapshots. */
+final class PodHistory {
+  private record Instance(String uid, int restartCount) {}
+
+  private final Map<String, Instance> last = new HashMap<>();
+  private final Map<String, Integer> restarts = new HashMap<>();
+
+  /** Records the state of the broker and controller pods among the given objects. */
+  void observe(List<JsonNode> objects) {
+    for (JsonNode pod : objects) {
+      if (pod.path("kind").asString().equals("Pod")
+          && pod.at("/metadata/labels").has("kafka-k3s/node")) {
+        String name = pod.at("/metadata/name").asString();
+        Instance now = new Instance(
+            pod.at("/metadata/uid").asString(),
+            pod.at("/status/containerStatuses/0/restartCount").asInt(0));
+        Instance before = last.put(name, now);
+        int count = now.restartCount();
+        if (before != null) {
+          count += before.uid().equals(now.uid()) ? -before.restartCount() : 1;
+        }
+        restarts.merge(name, count, Integer::sum);
+      }
+    }
+  }
+
+  /** Returns each pod's restart count since the last call. */
+  Map<String, Integer> takeRestarts() {
+    Map<String, Integer> taken = Map.copyOf(restarts);
+    restarts.clear();
+    return taken;
+  }
+}

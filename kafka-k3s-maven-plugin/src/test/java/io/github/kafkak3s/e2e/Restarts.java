@@ -1,0 +1,48 @@
+package io.github.kafkak3s.e2e;
+
+import java.util.Map;
+import java.util.Set;
+import java.util.SortedSet;
+import java.util.TreeSet;
+
+/**
+ * The restarts that an end-to-end scenario expects. Both a replaced pod and a restarted container
+ * count as a restart.
+ *
+ * @param once the pods that restart exactly once
+ * @param any the pods that may restart any number of times
+ */
+record Restarts(Set<String> once, Set<String> any) {
+  static Restarts none() {
+    return of();
+  }
+
+  static Restarts of(String... pods) {
+    return new Restarts(Set.of(pods), Set.of());
+  }
+
+  /** Expects one restart of each pod in a three-pod pool. */
+  static Restarts rolling() {
+    return of("kafka-0", "kafka-1", "kafka-2");
+  }
+
+  Restarts andAnyOf(String... pods) {
+    return new Restarts(once, Set.of(pods));
+  }
+
+  /** Describes each pod whose restart count differs from the expected count. */
+  SortedSet<String> violations(Map<String, Integer> restarts) {
+    SortedSet<String> pods = new TreeSet<>(restarts.keySet());
+    pods.addAll(once);
+    pods.removeAll(any);
+    SortedSet<String> violations = new TreeSet<>();
+    for (String pod : pods) {
+      int promised = once.contains(pod) ? 1 : 0;
+      int seen = restarts.getOrDefault(pod, 0);
+      if (seen != promised) {
+        violations.add("restarts of " + pod + ": " + seen + ", promised: " + promised);
+      }
+    }
+    return violations;
+  }
+}

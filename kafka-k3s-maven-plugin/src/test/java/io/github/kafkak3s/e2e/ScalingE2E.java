@@ -1,0 +1,240 @@
+package io.github.kafkak3s.e2e;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertNotEquals;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import java.util.List;
+import java.util.Map;
+import org.junit.jupiter.api.Order;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.extension.RegisterExtension;
+
+/**
+ * Adds, drains and removes brokers of a cluster with TLS and ACLs while a client writes. The first
+ * test creates the cluster and can run alone.
+ */
+@OnCluster
+class ScalingE2E {
+  @RegisterExtension
+  static final TestCluster testCluster = TestCluster.named("scaling");
+
+  private static final List<String> FIRST_BROKERS =
+      List.of("kafka-0", "kafka-brokers-0", "kafka-brokers-1");
+  private static final String FOURTH = "kafka-brokers-2";
+  private static final String THREE_BROKERS = "replicas: 2,";
+  private static final String FOUR_BROKERS = "replicas: 3,";
+  private static final String DONE = "The cluster matches the declared state.";
+  private static final int CACHE_RECORDS = 1_000;
+
+  private static ReplicaFiles files;
+
+  @Test
+  @Order(10)
+  void threeBrokersBecomeFourAndThreeAgain() {
+    testCluster.runScenario(
+        "first apply of three brokers", Restarts.none(), ScalingE2E::createCluster);
+    testCluster.runScenario("3 to 4 brokers", Restarts.none(), () -> {
+      long share = bytesOnFirstBrokers() / 4;
+      testCluster.project().edit(THREE_BROKERS, FOUR_BROKERS);
+      testCluster.deploy();
+      awaitMoverLog(DONE);
+      assertCopied("3 to 4 brokers", share);
+      assertEquals((double) share, (double) files.liveBytes(FOURTH, ""), share / 10.0);
+    });
+    testCluster.runScenario("4 to 3 brokers", Restarts.none(), () -> {
+      long onFourth = files.liveBytes(FOURTH, "");
+      testCluster.project().add(drain(FOURTH));
+      testCluster.deploy();
+      awaitMoverLog("broker 102 is empty");
+      assertCopied("4 to 3 brokers", onFourth);
+      testCluster.project().edit(drain(FOURTH), "");
+      testCluster.project().edit(FOUR_BROKERS, THREE_BROKERS);
+      testCluster.deploy();
+      awaitMoverLog("unregister broker 102");
+    });
+  }
+
+  /** The other two brokers already have every replicated partition, so only the cache moves. */
+  @Test
+  @Order(20)
+  void nodeWithSingleReplicaTopicIsRetired() {
+    String pod = "kafka-brokers-1";
+    testCluster.runScenario("node with a single-replica topic retired", Restarts.of(pod), () -> {
+      long onlyHere = files.liveBytes(pod, "cache");
+      assertTrue(onlyHere > 0);
+      testCluster.project().add(drain(pod));
+      testCluster.deploy();
+      awaitMoverLog(DONE);
+      assertCopied("node retired", onlyHere);
+      String node = nodeOf(pod);
+      testCluster.namespace().kubectl("cordon", node);
+      try {
+        testCluster.loseDisks(pod);
+        testCluster.awaitRollout();
+      } finally {
+        testCluster.namespace().kubectl("uncordon", node);
+      }
+      assertNotEquals(node, nodeOf(pod));
+      testCluster.project().edit(drain(pod), "");
+      testCluster.deploy();
+      awaitMoverLog(DONE);
+      assertTrue(files.liveBytes(pod, "cache") > 0);
+      assertEquals(CACHE_RECORDS, readCache());
+      files.forget(pod);
+      files.takeCopiedBytes();
+    });
+  }
+
+  /** The fourth broker returns with its old PVC, which counts as a restart. */
+  @Test
+  @Order(30)
+  void provisionerIsKilledDuringAMove() {
+    testCluster.runScenario("provisioner killed during a move", Restarts.of(FOURTH), () -> {
+      long share = bytesOnFirstBrokers() / 4;
+      testCluster.project().edit(THREE_BROKERS, FOUR_BROKERS);
+      testCluster.project().add("rebalance: {throttle: 700Ki}");
+      testCluster.deploy();
+      Wait.until("the mover copies", () -> moverLog().contains("move ballast"));
+      assertTrue(files.liveBytes(FOURTH, "") < share * 0.9, "the move is already complete");
+      // A move must not make Argo CD or Flux report the Deployment as unhealthy.
+      testCluster
+          .namespace()
+          .kubectl("rollout", "status", "deployment/kafka-provision", "--timeout=10s");
+      testCluster
+          .namespace()
+          .kubectl("delete", "pod", "-l", "kafka-k3s/provision", "--grace-period=1");
+      awaitMoverLog(DONE);
+      assertCopied("provisioner killed", share);
+    });
+  }
+
+  /** Restores the generated files too, as {@code git revert} does. */
+  @Test
+  @Order(40)
+  void drainIsRevertedDuringAMove() {
+    testCluster.runScenario("drain reverted during a move", Restarts.none(), () -> {
+      long before = files.liveBytes(FOURTH, "");
+      long cache = files.liveBytes(FOURTH, "cache");
+      testCluster.project().sh("mkdir before && cp -R kafka.yaml deploy before").orFail();
+      testCluster.project().add(drain(FOURTH));
+      testCluster.project().edit("700Ki", "10Ki");
+      testCluster.deploy();
+      Wait.until("the small partition has moved", () -> files.liveBytes(FOURTH, "cache") == 0);
+      testCluster.project().sh("rm -r deploy && cp -R before/* .").orFail();
+      testCluster.apply();
+      awaitMoverLog(DONE);
+      assertTrue(moverLog().contains("cancel the copy of ballast"), moverLog());
+      assertEquals((double) before, (double) files.liveBytes(FOURTH, ""), before / 10.0);
+      Map<String, Long> copied = files.takeCopiedBytes();
+      long refill = copied.remove(FOURTH);
+      report("refill after the revert", refill, cache);
+      System.out.println("drain before the revert: " + sum(copied) + " bytes copied");
+    });
+  }
+
+  @Test
+  @Order(50)
+  void replicationFactorIsLowered() {
+    testCluster.runScenario("lower replication factor", Restarts.none(), () -> {
+      long before = bytesOnFirstBrokers() + files.liveBytes(FOURTH, "");
+      String lower = "replicationFactor: 2, config: {min.insync.replicas: 1}}";
+      testCluster.project().edit("drill: {partitions: 3}", "drill: {partitions: 3, " + lower);
+      testCluster.project().edit("ballast: {partitions: 4}", "ballast: {partitions: 4, " + lower);
+      testCluster.deploy();
+      awaitMoverLog(DONE);
+      assertCopied("lower replication factor", 0);
+      long after = bytesOnFirstBrokers() + files.liveBytes(FOURTH, "");
+      assertEquals(2.0 / 3, (double) after / before, 0.02);
+      assertEquals(CACHE_RECORDS, readCache());
+    });
+  }
+
+  private static void createCluster() {
+    testCluster.writeKafkaYaml("""
+        version: %1$s
+        validatingAdmissionPolicy: true
+        podDisruptionBudget: 1
+        nodePools:
+          kafka: {replicas: 1, firstNodeId: 0, spread: preferred, %2$s}
+          brokers: {roles: [broker], %3$s firstNodeId: 100, spread: preferred, %2$s}
+        config: {offsets.topic.num.partitions: 3, log.segment.delete.delay.ms: 3600000}
+        tls: {secret: kafka-tls}
+        authentication: scram-sha-512
+        users:
+          shop: {writes: [drill, ballast, cache], reads: [drill, cache]}
+        """.formatted(TestCluster.KAFKA, TestCluster.SMALL, THREE_BROKERS));
+    testCluster.project().edit("  topics:\n", """
+          topics:
+            ballast: {partitions: 4}
+            cache: {partitions: 4, replicationFactor: 1}
+        """);
+    testCluster.deploy();
+    testCluster.applySecrets();
+    testCluster.startClient(testCluster.namespace(), "kafka-user-shop");
+    testCluster.awaitRollout();
+    fill("ballast", 4_000, 10_000);
+    fill("cache", CACHE_RECORDS, 1_000);
+    files = new ReplicaFiles(testCluster.namespace(), List.of("ballast", "cache"));
+    files.takeCopiedBytes();
+  }
+
+  /** Writes the same number of records to each partition. */
+  private static void fill(String topic, int records, int recordBytes) {
+    inClient(("(cat /etc/kafka-client/client.properties; echo;"
+            + " echo partitioner.class=org.apache.kafka.clients.producer.RoundRobinPartitioner;"
+            + " echo batch.size=200000; echo delivery.timeout.ms=600000) >/tmp/fill;"
+            + " /opt/kafka/bin/kafka-producer-perf-test.sh --producer.config /tmp/fill --topic %s"
+            + " --num-records %s --record-size %s --throughput -1")
+        .formatted(topic, records, recordBytes));
+  }
+
+  private static int readCache() {
+    String lines = inClient("/opt/kafka/bin/kafka-console-consumer.sh --topic cache --group shop"
+        + " --consumer.config /etc/kafka-client/client.properties --from-beginning"
+        + " --bootstrap-server $(cat /etc/kafka-client/bootstrap.servers)"
+        + " --consumer-property enable.auto.commit=false --timeout-ms 120000"
+        + " --max-messages " + CACHE_RECORDS + " | grep -c '^[A-Z]\\{100\\}'");
+    return Integer.parseInt(lines.strip());
+  }
+
+  private static String inClient(String script) {
+    return testCluster.namespace().exec("deployment/client-1", "client", script);
+  }
+
+  private static String drain(String pod) {
+    return "drain: [" + pod + "]";
+  }
+
+  private static String nodeOf(String pod) {
+    return testCluster.namespace().kubectl("get", "pod", pod, "-o", "jsonpath={.spec.nodeName}");
+  }
+
+  private static String moverLog() {
+    return testCluster.namespace().kubectl("logs", "deployment/kafka-provision", "-c", "mover");
+  }
+
+  private static void awaitMoverLog(String line) {
+    testCluster.awaitRollout();
+    Wait.until("the mover logs \"" + line + "\"", () -> moverLog().contains(line));
+    System.out.print(moverLog());
+  }
+
+  private static long bytesOnFirstBrokers() {
+    return FIRST_BROKERS.stream().mapToLong(pod -> files.liveBytes(pod, "")).sum();
+  }
+
+  private static void assertCopied(String move, long minimum) {
+    report(move, sum(files.takeCopiedBytes()), minimum);
+  }
+
+  private static void report(String move, long copied, long minimum) {
+    String figures = move + ": " + copied + " bytes copied, minimum " + minimum;
+    System.out.println(figures);
+    assertTrue(copied >= 0.9 * minimum && copied <= 1.1 * minimum, figures);
+  }
+
+  private static long sum(Map<String, Long> bytes) {
+    return bytes.values().stream().mapToLong(Long::longValue).sum();
+  }
+}

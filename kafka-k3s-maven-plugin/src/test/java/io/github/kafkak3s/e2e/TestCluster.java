@@ -1,0 +1,347 @@
+package io.github.kafkak3s.e2e;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+import static org.junit.jupiter.api.Assumptions.assumeFalse;
+
+import io.github.kafkak3s.CaseFiles;
+import java.io.File;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.UUID;
+import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import org.junit.jupiter.api.extension.AfterAllCallback;
+import org.junit.jupiter.api.extension.BeforeAllCallback;
+import org.junit.jupiter.api.extension.ExtensionContext;
+import org.junit.jupiter.api.function.Executable;
+import tools.jackson.databind.JsonNode;
+
+/**
+ * A JUnit extension that manages the Kafka cluster {@code kafka} for one end-to-end test class, in
+ * a namespace that is deleted afterwards. {@link #runScenario} runs and verifies a scenario; the
+ * other methods perform user actions.
+ */
+final class TestCluster implements BeforeAllCallback, AfterAllCallback {
+  /** The Kafka version of the clients, and the default version of the clusters. */
+  static final String KAFKA = "4.3.1";
+
+  /** Node pool fields that make pods small and quick to start. */
+  static final String SMALL = "storage: {size: 1Gi}, heap: 256m,"
+      + " resources: {requests: {cpu: 100m, memory: 768Mi}, limits: {memory: 768Mi}},"
+      + " jvmOptions: [\"-XX:TieredStopAtLevel=1\"]";
+
+  /** The directory of the metadata log in each pod. */
+  static final String METADATA = "/var/lib/kafka/data/kraft/__cluster_metadata-0";
+
+  private static final Path DIRECTORY = Path.of("target", "e2e").toAbsolutePath();
+
+  private static final Pattern LEADER = Pattern.compile("\"leaderId\":([0-9]+)");
+
+  private final String namespaceName;
+  private final List<Namespace> namespaces = new CopyOnWriteArrayList<>();
+  private final List<Client> clients = new ArrayList<>();
+  private final List<String> rows = new ArrayList<>();
+  private final PodHistory history = new PodHistory();
+  private final Thread removalAtExit = new Thread(this::deleteNamespaces);
+  private Project project;
+  private Count stoppedClientsCount = Count.NONE;
+  private int startedClients;
+  private boolean hasFailed;
+
+  private TestCluster(String namespaceName) {
+    this.namespaceName = namespaceName;
+  }
+
+  /** Returns a cluster in a new, randomly named namespace such as {@code drill-secured-3f2a}. */
+  static TestCluster named(String name) {
+    return new TestCluster(System.getProperty("kafka-k3s.e2e.prefix", "drill") + "-" + name + "-"
+        + UUID.randomUUID().toString().substring(0, 4));
+  }
+
+  /** Returns a cluster in a fixed namespace, for tests that apply committed manifests. */
+  static TestCluster inNamespace(String namespace) {
+    return new TestCluster(namespace);
+  }
+
+  @Override
+  public void beforeAll(ExtensionContext context) throws IOException {
+    String kubeconfig = System.getenv().getOrDefault("KUBECONFIG", "");
+    assertTrue(
+        !kubeconfig.isBlank(),
+        "KUBECONFIG is not set. End-to-end tests never use ~/.kube/config: set it to a test cluster");
+    Path directory = DIRECTORY.resolve(namespaceName);
+    CaseFiles.replace(directory, Map.of("kafka.yaml", ""));
+    // Pin the context in the first kubeconfig file, so that "kubectl config use-context" in another
+    // shell cannot redirect the test.
+    Project unpinned = new Project(directory, absolute(kubeconfig));
+    String current = unpinned.sh("kubectl config current-context").orFail().strip();
+    unpinned.write("context", "apiVersion: v1\nkind: Config\ncurrent-context: '" + current + "'\n");
+    project = new Project(
+        directory, directory.resolve("context") + File.pathSeparator + absolute(kubeconfig));
+    project.sh("kubectl get storageclass local-path").orFail();
+    namespaces.add(Namespace.reserve(project, namespaceName));
+    Runtime.getRuntime().addShutdownHook(removalAtExit);
+    System.out.println("Namespace " + namespaceName + " in context " + current);
+  }
+
+  /** Makes kubeconfig paths absolute, because commands run in the project directory. */
+  private static String absolute(String paths) {
+    return String.join(
+        File.pathSeparator,
+        Pattern.compile(File.pathSeparator)
+            .splitAsStream(paths)
+            .filter(path -> !path.isEmpty())
+            .map(path -> CaseFiles.repository().resolve(path).toString())
+            .toList());
+  }
+
+  @Override
+  public void afterAll(ExtensionContext context) throws IOException {
+    if (namespaces.isEmpty()) {
+      return;
+    }
+    System.out.println("\n" + Table.append(DIRECTORY, rows));
+    Runtime.getRuntime().removeShutdownHook(removalAtExit);
+    if (deleteNamespaces()) {
+      namespaces.forEach(each -> Wait.until(each.name() + " is gone", () -> !each.exists()));
+    }
+  }
+
+  /** Deletes the namespaces. Returns false if they are kept for debugging instead. */
+  private boolean deleteNamespaces() {
+    if (Boolean.getBoolean("kafka-k3s.e2e.keep")) {
+      return false;
+    }
+    namespaces.forEach(Namespace::delete);
+    return true;
+  }
+
+  /**
+   * Runs a scenario, waits for the rollout, collects the clients' counts, and adds a row to the
+   * result table. Fails if a record is lost, a wait times out, or the restarts differ from the
+   * expected restarts. After a failure, the remaining tests in the class are skipped.
+   *
+   * @return the combined count of all clients for this scenario
+   */
+  Count runScenario(String name, Restarts promised, Executable actions) {
+    skipAfterFailure();
+    Instant start = Instant.now();
+    String row = null;
+    try {
+      actions.execute();
+      awaitRollout();
+      Count count = clients.stream().map(Client::count).reduce(stoppedClientsCount, Count::plus);
+      stoppedClientsCount = Count.NONE;
+      row = Table.row(name, Duration.between(start, Instant.now()), count);
+      assertTrue(count.acknowledged() > 0, "no client has written");
+      assertEquals(0, count.lost(), "acknowledged records that were not read back");
+      awaitRollout();
+      assertEquals(Set.of(), promised.violations(history.takeRestarts()));
+      return count;
+    } catch (Throwable e) {
+      hasFailed = true;
+      row = row == null
+          ? Table.failedRow(name, Duration.between(start, Instant.now()))
+          : row + " FAILED";
+      AssertionError failure = new AssertionError(name + ": " + e.getMessage(), e);
+      try {
+        namespaces.forEach(each -> System.out.println(each.describe()));
+      } catch (AssertionError unreachable) {
+        failure.addSuppressed(unreachable);
+      }
+      throw failure;
+    } finally {
+      rows.add(row);
+      System.out.println(row);
+    }
+  }
+
+  /**
+   * Skips the test if an earlier scenario failed. Call this before using the cluster outside
+   * {@link #runScenario}.
+   */
+  void skipAfterFailure() {
+    assumeFalse(hasFailed, "an earlier test on this cluster has failed");
+  }
+
+  Project project() {
+    return project;
+  }
+
+  Namespace namespace() {
+    return namespaces.get(0);
+  }
+
+  /** Creates an additional namespace with the given suffix. */
+  Namespace createNamespace(String suffix) {
+    Namespace other = Namespace.reserve(project, namespaceName + "-" + suffix);
+    namespaces.add(other);
+    other.kubectl("create", "namespace", other.name());
+    return other;
+  }
+
+  /** Writes kafka.yaml with the given {@code spec} fields and the test clients' topic. */
+  void writeKafkaYaml(String spec) {
+    project.write("kafka.yaml", """
+        apiVersion: kafka-k3s/v1
+        kind: KafkaCluster
+        metadata: {name: kafka, namespace: %s}
+        spec:
+        %s  topics:
+            %s: {partitions: 3}
+        """.formatted(namespaceName, spec.indent(2), ClientProgram.TOPIC));
+  }
+
+  /**
+   * Generates and applies the manifests without waiting for the rollout. Returns the
+   * {@code generate} log.
+   */
+  String deploy(String... options) {
+    String log = project.mvn("generate", options);
+    apply();
+    return log;
+  }
+
+  /** Applies the current manifests without regenerating them. */
+  void apply() {
+    project.sh("kubectl apply -k deploy/kafka").orFail();
+  }
+
+  /** Runs the {@code secrets} goal and applies the resulting Secrets. */
+  void applySecrets() {
+    project.mvn("secrets");
+    project.sh("kubectl apply -f target/kafka-k3s/secrets/kafka").orFail();
+  }
+
+  /** Starts a client with the Secret of a user that may read and write the topic {@code drill}. */
+  Client startClient(Namespace namespace, String secret) {
+    startedClients++;
+    Client client = Client.start(project, namespace, "client-" + startedClients, secret);
+    clients.add(client);
+    return client;
+  }
+
+  /** Starts a client for the default plaintext listener. */
+  Client startPlaintextClient() {
+    String secret = "plaintext-" + startedClients;
+    namespace()
+        .kubectl(
+            "create",
+            "secret",
+            "generic",
+            secret,
+            "--from-literal=client.properties=bootstrap.servers=kafka-bootstrap:9092");
+    return startClient(namespace(), secret);
+  }
+
+  /** Takes a client's final count for the current scenario, then deletes the client. */
+  void stopClient(Client client) {
+    stoppedClientsCount = stoppedClientsCount.plus(client.count());
+    clients.remove(client);
+    client.delete();
+  }
+
+  /** Deletes the disks of several pods at once, using the commands from docs/replace-a-disk.md. */
+  void loseDisks(String... pods) {
+    deleteClaims(pods);
+    deletePods(pods);
+  }
+
+  /**
+   * Crashes Kafka and deletes its disk, so that no partition or quorum leadership is handed over.
+   */
+  void crashAndLoseDisk(String pod) {
+    deleteClaims(pod);
+    // Inside its container, PID 1 only receives signals that it handles, so KILL does not work.
+    // Ignore the exit status, because the shell may die with the container.
+    namespace().tryKubectl("exec", pod, "-c", "kafka", "--", "sh", "-c", "kill -SEGV 1");
+    deletePods(pod);
+  }
+
+  private void deleteClaims(String... pods) {
+    String claims = "pvc data-" + String.join(" data-", pods);
+    kubectl("annotate " + claims + " kafka-k3s/delete=yes");
+    kubectl("delete " + claims + " --wait=false");
+  }
+
+  private void deletePods(String... pods) {
+    kubectl("delete pod --grace-period=1 " + String.join(" ", pods));
+  }
+
+  private void kubectl(String arguments) {
+    namespace().kubectl(arguments.split(" ", -1));
+  }
+
+  /** Returns the node id of the active controller, according to the controller in the given pod. */
+  int activeController(String pod) {
+    skipAfterFailure();
+    StringBuilder id = new StringBuilder();
+    Wait.until(pod + " knows the active controller", () -> {
+      Matcher leader =
+          LEADER.matcher(namespace().exec(pod, "kafka", "cat " + METADATA + "/quorum-state"));
+      return leader.find() && !id.append(leader.group(1)).isEmpty();
+    });
+    return Integer.parseInt(id.toString());
+  }
+
+  /**
+   * Waits until all pods of every StatefulSet and Deployment are up to date and ready. The timeout
+   * restarts on each new state, so it applies per pod rather than to the whole rollout.
+   */
+  void awaitRollout() {
+    Set<List<String>> seen = new HashSet<>();
+    while (!seen.contains(List.<String>of())) {
+      Wait.until("all pods are up to date and ready", () -> {
+        List<String> pending = pending();
+        assertTrue(seen.add(pending), () -> "still pending: " + pending);
+        return true;
+      });
+    }
+  }
+
+  private List<String> pending() {
+    List<JsonNode> objects = namespace().list("statefulsets,deployments,pods");
+    assertFalse(objects.isEmpty(), "there are no workloads");
+    history.observe(objects);
+    return objects.stream()
+        .filter(each ->
+            each.path("kind").asString().equals("Pod") ? !isReady(each) : !isRolledOut(each))
+        .map(each ->
+            each.path("kind").asString() + " " + each.at("/metadata/name").asString())
+        .toList();
+  }
+
+  /** Waits until the {@code status} goal reports no error, and returns its log. */
+  String awaitStatus() {
+    awaitRollout();
+    StringBuilder log = new StringBuilder();
+    Wait.until(
+        "status finds no error",
+        () -> !log.append(project.mvn("status", "-Dkafka-k3s.failOn=error")).isEmpty());
+    return log.toString();
+  }
+
+  private static boolean isReady(JsonNode pod) {
+    return !pod.path("metadata").has("deletionTimestamp")
+        && pod.at("/status/containerStatuses/0/ready").asBoolean(false);
+  }
+
+  private static boolean isRolledOut(JsonNode workload) {
+    JsonNode status = workload.path("status");
+    int replicas = workload.at("/spec/replicas").asInt(1);
+    return status.path("observedGeneration").equals(workload.at("/metadata/generation"))
+        && status.path("replicas").asInt(0) == replicas
+        && status.path("updatedReplicas").asInt(0) == replicas
+        && status.path("readyReplicas").asInt(0) == replicas;
+  }
+}
