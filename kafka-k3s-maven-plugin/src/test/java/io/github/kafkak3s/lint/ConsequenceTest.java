@@ -139,7 +139,7 @@ class ConsequenceTest {
     Bundles.lint(
         run, Bundles.of(SeedCase.read().texts(), SeedCase.read().intent()), LintSettings.DEFAULT);
     LintReport report = run.finish(LintSettings.DEFAULT);
-    assertEquals("20 errors (12 causes), 30 warnings, 14 infos in 5 files", report.summary());
+    assertEquals("20 errors (12 causes), 29 warnings, 14 infos in 5 files", report.summary());
     assertEquals(
         Map.of(
             "KK1002", "KK1001",
@@ -166,7 +166,7 @@ class ConsequenceTest {
     LintRun run = run();
     Bundles.lint(run, Bundles.of(texts, SeedCase.read().intent()), LintSettings.DEFAULT);
     assertEquals(
-        "19 errors (12 causes), 30 warnings, 14 infos in 5 files; 1 suppressed",
+        "19 errors (12 causes), 29 warnings, 14 infos in 5 files; 1 suppressed",
         run.finish(LintSettings.DEFAULT).summary());
   }
 

@@ -175,8 +175,8 @@ class TransitionsTest {
             + "describe --replication | awk \"\\$1 == $id {print \\$2}\"); done",
         steps.get(0).command());
     // No restart step: with two of five voters removed, no other controller may restart.
-    assertEquals(
-        List.of(TransitionRules.QUORUM_CHANGE, TransitionRules.BROKER_REMOVED),
+    // The provisioner unregisters the removed brokers, so that is not a manual step either.
+    assertEquals(List.of(TransitionRules.QUORUM_CHANGE),
         steps.stream().map(ManualStep::rule).toList());
   }
 
