@@ -48,6 +48,7 @@ class MountedCertificateTest {
     assertUsed(mount(authority, "CN=kafka", PODS, "further.example.org"));
     Authority rsa = Authority.ofTests(Authority.KeyKind.RSA);
     trust(authority, rsa);
+    assertEquals(2, factory.truststore().size());
     assertUsed(mount(rsa, "CN=kafka", "kafka-0.kafka.kafka.svc"));
     trust(rsa);
     assertEquals(1, factory.truststore().size());
