@@ -121,7 +121,8 @@ abstract class AbstractLocalMojo extends AbstractClusterMojo {
     } catch (LocalException e) {
       MojoFailureException failure = new MojoFailureException(
           "The brokers of " + cluster.name() + " cannot be started: " + e.getMessage());
-      // Not a cause: Maven would append its message, which this message already includes.
+      // Attach the exception as suppressed, not as the cause. Maven would print the message of a
+      // cause again, and the failure message already includes it.
       failure.addSuppressed(e);
       throw failure;
     } catch (InterruptedException e) {

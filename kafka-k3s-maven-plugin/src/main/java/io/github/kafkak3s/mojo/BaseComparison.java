@@ -53,7 +53,8 @@ record BaseComparison(CompileStep step, Optional<String> named, BaseCommit serve
   private void compare(Compilation compilation, String revision, ChangedFiles difference)
       throws MojoFailureException {
     Findings findings = new Findings();
-    // Git's notation for a path in another commit.
+    // Label the deployed files as "revision:path", which is Git's notation for a path in another
+    // commit.
     CommittedBundles deployed =
         step.committed().withFiles(revision + ":" + step.displayOutput(), difference.before());
     step.compare(deployed, compilation, Set.of(), findings);

@@ -52,7 +52,8 @@ record BuildBrokers(Map<Object, Object> context, String cluster) {
   void register(AutoCloseable brokers, String subject, BuildModule module) {
     context.put(SUBJECT + key(), subject);
     context.put(key(), brokers);
-    // Several modules of a parallel build may start brokers at once.
+    // Synchronize on the request, because several modules of a parallel build may start brokers at
+    // once.
     MavenExecutionRequest request = module.session().getRequest();
     synchronized (request) {
       request.setExecutionListener(stoppingListener(request.getExecutionListener(), module));
@@ -65,7 +66,8 @@ record BuildBrokers(Map<Object, Object> context, String cluster) {
         .filter(key -> key instanceof String name && name.startsWith(KEY))
         .toList();
     for (Object key : keys) {
-      // The brokers may have been started from another class loader of this plugin.
+      // Treat the brokers as a plain AutoCloseable, because another class loader of this plugin may
+      // have started them.
       if (context.remove(key) instanceof AutoCloseable brokers) {
         try {
           brokers.close();

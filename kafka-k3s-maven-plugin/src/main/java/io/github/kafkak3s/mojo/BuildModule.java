@@ -127,8 +127,8 @@ record BuildModule(Log log, MavenSession session, MavenProject project, MojoExec
   }
 
   /**
-   * Returns an {@code explain} command for each link in a help text. A link is the path of a page,
-   * such as {@code docs/running.md}.
+   * Returns an {@code explain} command for each documentation page that a help text mentions by its
+   * path, such as {@code docs/running.md}.
    */
   List<String> explainPages(String text, Map<String, String> options) {
     return PAGE.matcher(text)

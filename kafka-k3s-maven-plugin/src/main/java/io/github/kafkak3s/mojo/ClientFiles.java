@@ -67,7 +67,7 @@ final class ClientFiles {
     try {
       Files.deleteIfExists(directory.resolve(PODS));
     } catch (IOException e) {
-      // The next run overwrites the file.
+      // A failed deletion is harmless, because the next run overwrites the file.
     }
   }
 }

@@ -260,7 +260,8 @@ record CompileStep(
   }
 
   private boolean hasBundles(Findings findings) {
-    // Comparing with an empty output marks every generated directory as obsolete.
+    // When the output directory is compared with an empty set of bundles, every generated directory
+    // in it is reported as obsolete.
     return store().compare(new GeneratedOutput(List.of(), "", true), findings).stream()
         .flatMap(comparison -> comparison.drift().stream())
         .anyMatch(item -> item.state() == FileState.GONE);

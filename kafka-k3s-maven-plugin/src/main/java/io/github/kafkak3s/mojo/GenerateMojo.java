@@ -69,8 +69,8 @@ public final class GenerateMojo extends AbstractClusterMojo {
    * Fails if the manifests have lint errors, such as pods that cannot start or possible data loss.
    */
   private void lint(CompileStep step, Compilation compilation) throws MojoFailureException {
-    // Run only the rules that can report errors, unless kafka.yaml raises other rules to errors. An
-    // unused suppression is only a warning.
+    // Run only the lint rules that can report errors, unless kafka.yaml raises other rules to
+    // errors. The check for unused suppressions can be skipped, because it reports only warnings.
     boolean raises = compilation.files().values().stream()
         .anyMatch(file -> LintContexts.settings(file.spec()).raisesAnyRuleToError());
     BundleLint lint = new BundleLint(

@@ -26,10 +26,16 @@ import org.apache.maven.plugin.logging.Log;
  * @param changes the changes relative to the committed manifests
  */
 record GenerateOutput(CompileStep step, Compilation compilation, BundleChanges changes) {
-  /** The node removal rules whose acceptance the admission policy checks. */
+  /**
+   * The IDs of the rules that report the removal of Kafka nodes. The admission policy checks that
+   * the user has accepted such a removal.
+   */
   private static final List<String> REMOVALS = List.of("KK9504", "KK9505");
 
-  /** Not logged if kafka.yaml explicitly sets the field to false. */
+  /**
+   * The hint logged for a new cluster without an admission policy. It is not logged if kafka.yaml
+   * explicitly sets {@code validatingAdmissionPolicy} to false.
+   */
   private static final String NO_ADMISSION_POLICY_HINT =
       "%s has no admission policy: kubectl delete -k, or a deleted namespace, deletes all records without confirmation. Set validatingAdmissionPolicy: true in %s (docs/protection.md)";
 
@@ -73,7 +79,8 @@ record GenerateOutput(CompileStep step, Compilation compilation, BundleChanges c
       }
     });
     compilation.overlaps().forEach((directories, line) -> {
-      // Warn only when these bundles change, because they may target separate Kubernetes clusters.
+      // Warn about overlapping bundles only when one of them was just written, because they may be
+      // deployed to separate Kubernetes clusters.
       if (directories.stream().anyMatch(directory -> isWritten(directory, done))) {
         log.warn(line);
       }
@@ -166,8 +173,8 @@ record GenerateOutput(CompileStep step, Compilation compilation, BundleChanges c
   }
 
   /**
-   * Returns the command that fetches the running cluster's Secrets, which new Secrets must match.
-   * Returns empty if they already exist locally.
+   * Returns the command that fetches the Secrets of the running cluster, because new Secrets must
+   * match them. Returns empty if a local copy of the Secrets already exists.
    */
   private Optional<String> fetchCommand(String directory) {
     File named = step.module().secretsDirectory();
@@ -190,7 +197,10 @@ record GenerateOutput(CompileStep step, Compilation compilation, BundleChanges c
             .formatted(directory);
   }
 
-  /** Returns whether some records are on Kafka nodes that survive the loss of all controllers. */
+  /**
+   * Returns whether any node pool has brokers without the controller role. The records in such a
+   * pool survive the loss of all controllers.
+   */
   private static boolean hasBrokerOnlyPool(KafkaSpec spec) {
     return spec.value(KafkaSpec.NODE_POOLS).values().stream()
         .flatMap(pool -> pool.value().given(PoolSpec.ROLES).stream())

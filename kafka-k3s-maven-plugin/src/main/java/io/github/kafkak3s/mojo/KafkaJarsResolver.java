@@ -49,14 +49,14 @@ record KafkaJarsResolver(
   private static final String SCOPE = "runtime";
 
   /**
-   * The directory for class data sharing archives. It is in the local repository because the
-   * archives are only valid for its jars.
+   * The directory for the JVM's class data sharing archives. The directory is inside the local
+   * Maven repository, because an archive is only valid for the jars of that repository.
    */
   private static final String ARCHIVES = ".cache/kafka-k3s";
 
   /**
-   * The Log4j version in the Kafka 4.0 distribution. Unlike later releases, its POM does not
-   * declare it.
+   * The Log4j version in the Kafka 4.0 distribution. It is fixed here because the POM of Kafka 4.0,
+   * unlike the POMs of later releases, does not declare Log4j.
    */
   private static final String LOG4J_OF_4_0 = "2.24.3";
 
@@ -142,8 +142,8 @@ record KafkaJarsResolver(
       return new KafkaJars(release, jars, ownClasses(), Optional.of(repository.resolve(ARCHIVES)));
     } catch (DependencyCollectionException | DependencyResolutionException e) {
       MojoExecutionException failure = new MojoExecutionException(message(release, kafka, e));
-      // Not a cause: Maven would append its message, including credentials, to our suggested
-      // command.
+      // Attach the exception as suppressed, not as the cause. Maven would append the message of a
+      // cause, including any credentials, to the command that the failure message suggests.
       failure.addSuppressed(e);
       throw failure;
     }

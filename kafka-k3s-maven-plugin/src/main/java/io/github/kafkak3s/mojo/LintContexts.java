@@ -137,14 +137,16 @@ final class LintContexts {
   }
 
   private static Set<String> ignoredInfos(KafkaSpec spec) {
-    // docs/lint.md documents that any pod may connect. External listeners get a separate warning.
+    // Ignore the info that any pod may connect to Kafka (KK8001), because docs/lint.md documents
+    // this. External listeners get a separate warning.
     Set<String> ignoredInfos = new HashSet<>(Set.of("KK8001"));
     if (spec.find(KafkaSpec.IMAGE).isEmpty()) {
       ignoredInfos.add("KK9001");
     }
     if (spec.value(KafkaSpec.PATCHES).isEmpty()
         && spec.value(KafkaSpec.EXTRA_MANIFESTS).isEmpty()) {
-      // The only other image is the exporter's, which is pinned by version like the Kafka image.
+      // Without patches or extra manifests, the only image besides Kafka's is the metrics
+      // exporter's, which is pinned by version like the Kafka image.
       ignoredInfos.add("KK9002");
     }
     return ignoredInfos;
@@ -163,7 +165,8 @@ final class LintContexts {
       String source = compilation.copies().get(object.file().substring(output.length() + 1));
       if (source != null) {
         Place place = value.place();
-        // The copy has the generated header as an extra first line.
+        // Subtract one from the line number, because the copied manifest has the generated header
+        // as an extra first line.
         int line = Math.max(1, place.line() - 1);
         return Optional.of(
             new Origin.Source(new Place(source, line, place.column(), place.pointer()), false));

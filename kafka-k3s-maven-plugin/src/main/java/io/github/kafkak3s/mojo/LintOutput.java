@@ -116,7 +116,8 @@ record LintOutput(BuildModule module, LintOptions options, Map<String, String> t
       String condition = ProofText.condition(proof);
       List<String> lines = ProofText.lines(proof);
       String first = Texts.visible(where) + lines.get(0);
-      // An overlay and its base can produce the same proof.
+      // A Kustomize overlay and its base can produce the same availability proof, so print each
+      // proof only once.
       if (printed.add(first)) {
         log.info(first + (printed.add(condition) ? condition : ""));
         lines.subList(1, options.details() ? lines.size() : 1).forEach(log::info);

@@ -153,7 +153,8 @@ final class LintTask {
       throws MojoExecutionException, MojoFailureException {
     if (options.updateBaseline() && options.baseline().isPresent()) {
       Path file = options.baseline().get();
-      // Several modules of a parallel build may share the baseline file.
+      // Synchronize the update, because several modules of a parallel build may share the baseline
+      // file.
       synchronized (module.session().getRequest()) {
         String before = Files.exists(file) ? read(file) : "";
         write(file, lint.run().baselineText(before, baselineKey(file)), "");

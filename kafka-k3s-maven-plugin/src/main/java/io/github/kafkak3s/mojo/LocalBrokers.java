@@ -136,7 +136,7 @@ final class LocalBrokers implements AutoCloseable {
         Thread.sleep(POLL_MILLIS);
       }
     } catch (InterruptedException e) {
-      // Interrupted by close().
+      // The close() method has interrupted this thread, so stop supervising the pods.
       return;
     } catch (IOException e) {
       if (!cluster.isRemoved()) {
@@ -146,7 +146,8 @@ final class LocalBrokers implements AutoCloseable {
     }
     log.warn(
         "The brokers' files were deleted while they were running, perhaps by mvn clean: stopping them");
-    // Files that the brokers keep writing would interfere with the next build.
+    // Stop the brokers, because the files that they keep writing would interfere with the next
+    // build.
     cluster.close();
   }
 

@@ -52,7 +52,8 @@ record LocalSecrets(BuildModule module, Cluster cluster, Path path, CommittedAut
       return module.buildDirectory().resolve("secrets").resolve(cluster.directory());
     }
     ProjectPaths paths = module.paths();
-    // When invoked at the root, version 0.1.0 wrote a module's Secrets relative to the root.
+    // Plugin version 0.1.0 wrote a module's Secrets relative to the build root when invoked there.
+    // Keep using that directory if it is the only one that exists.
     Path former = paths.root().resolve(paths.name(named.toPath()));
     Path own = module.directoryIn(named).resolve(cluster.directory());
     Path other = module.directoryIn(former.toFile()).resolve(cluster.directory());
@@ -81,7 +82,8 @@ record LocalSecrets(BuildModule module, Cluster cluster, Path path, CommittedAut
     try {
       directory(false).create();
     } catch (IOException e) {
-      // The user sees the same error when running the fetch command.
+      // Log the error only at debug level, because the user sees the same error when running the
+      // fetch command.
       module.log().debug(e);
     }
     return fetchCommand();

@@ -13,7 +13,10 @@ final class ManualPages {
   private static final String INDEX = "README.md";
   private static final Pattern PAGE_LINK = Pattern.compile("]\\(([a-z0-9-]+)\\.md\\)");
 
-  /** Maps former page names to current ones. Users may have scripted them, so keep every entry. */
+  /**
+   * Maps former page names to current page names. Keep every entry, because users may have old
+   * names in their scripts.
+   */
   private static final Map<String, String> ALIASES = Map.of(
       "companions", "ecosystem-tools",
       "growing", "scaling",

@@ -27,7 +27,8 @@ record ModuleCall(MavenProject project, String executionId) {
                 || called.of(each).pom().hasExecution(id))
         .toList();
     if (some.isEmpty() && (file != null || modules.isEmpty())) {
-      // This invocation reports that the file does not exist.
+      // Fall back to a single invocation for the current project, which reports that the file does
+      // not exist.
       return List.of(new ModuleCall(called.project(), id));
     }
     List<ModuleCall> calls = new ArrayList<>();

@@ -108,8 +108,9 @@ record PomConfiguration(MavenProject project, String pluginKey) {
 
   /**
    * Returns the output subdirectory of an execution, so that executions of a goal with different
-   * inputs do not overwrite each other's files. It is the id of the first execution with the same
-   * input, or empty for the first input.
+   * inputs do not overwrite each other's files. The subdirectory is named after the first execution
+   * in the POM that has the same input. Executions that share the input of the very first execution
+   * get an empty string.
    */
   String directory(String goal, String executionId) {
     Map<List<String>, String> ids = new LinkedHashMap<>();

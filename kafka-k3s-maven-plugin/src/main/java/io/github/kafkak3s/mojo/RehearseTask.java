@@ -34,7 +34,8 @@ record RehearseTask(
   void run(List<RunnableCluster> clusters, Path directory)
       throws MojoExecutionException, MojoFailureException {
     List<String> failures = new ArrayList<>();
-    // A missing release fails the build before the first rehearsal.
+    // Resolve all Kafka releases first, so that a missing release fails the build before any
+    // rehearsal starts.
     List<KafkaJars> kafkas = new ArrayList<>();
     for (RunnableCluster each : clusters) {
       kafkas.add(jars.resolve(each.release(module.log()), module.log()));

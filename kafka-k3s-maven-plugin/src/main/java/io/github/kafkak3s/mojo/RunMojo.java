@@ -37,7 +37,7 @@ public final class RunMojo extends AbstractLocalMojo {
     }
     try {
       while (!runUntilStopped(step, compilation.get())) {
-        // mvn clean may still be deleting files.
+        // Wait before restarting the brokers, because mvn clean may still be deleting their files.
         Thread.sleep(CLEAN_MILLIS);
         getLog().info("Restarting the brokers");
       }

@@ -9,7 +9,10 @@ final class StarterFile {
   /** The fallback cluster name if the proposed name is invalid. */
   static final String DEFAULT_NAME = "kafka";
 
-  /** Leaves room for the suffixes of derived names within the 63-character limit. */
+  /**
+   * The maximum length of a cluster name. It leaves room for the suffixes of derived names within
+   * the 63-character limit of Kubernetes.
+   */
   private static final int MAX_NAME_LENGTH = 40;
 
   /**

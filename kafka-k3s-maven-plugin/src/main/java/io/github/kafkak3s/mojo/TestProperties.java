@@ -39,8 +39,9 @@ record TestProperties(Properties properties, String cluster) {
   }
 
   /**
-   * Defines {@code argLine} as empty if it is unset. Otherwise a POM that uses {@code @{argLine}}
-   * passes it literally, and the JVM fails because it treats it as an argument file.
+   * Sets the {@code argLine} property to an empty string if it is unset. Otherwise, if a POM uses
+   * {@code @{argLine}}, the JVM receives that placeholder literally, treats it as an argument file,
+   * and fails.
    */
   void setDefaults() {
     properties.putIfAbsent(ARG_LINE, "");

@@ -60,7 +60,10 @@ class DescriptorTest {
     });
   }
 
-  /** Installing the jar by itself does not install a parent POM. */
+  /**
+   * The plugin's POM must not have a parent, because installing the jar by itself does not install
+   * a parent POM.
+   */
   @Test
   void pluginPomHasNoParent() throws Exception {
     String pom = Files.readString(CaseFiles.repository().resolve("kafka-k3s-maven-plugin/pom.xml"));
@@ -171,7 +174,8 @@ class DescriptorTest {
     if (goal.equals("explain") && List.of("rule", "page", "pod").contains(name)) {
       return name;
     }
-    // A flag that skips one goal. Other goals may share it.
+    // A parameter named skipXyz maps to the property kafka-k3s.xyz.skip. The flag skips one goal,
+    // but other goals may read it too.
     if (name.startsWith("skip") && name.length() > "skip".length()) {
       return "kafka-k3s." + name.substring(4).toLowerCase(Locale.ROOT) + ".skip";
     }

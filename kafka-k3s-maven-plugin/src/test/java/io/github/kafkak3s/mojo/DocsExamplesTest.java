@@ -101,7 +101,10 @@ class DocsExamplesTest {
         () -> report.findings().toString());
   }
 
-  /** Ignores infos: they suggest pinning image digests, which readers must choose themselves. */
+  /**
+   * Info findings are ignored, because they suggest pinning image digests, and readers of the docs
+   * must choose those digests themselves.
+   */
   @Test
   void ecosystemToolExamplesHaveNoWarningsOrErrors() throws IOException {
     Map<String, String> files = PageFiles.ofEcosystemTools();

@@ -77,7 +77,7 @@ public final class ManifestSource {
           loaded.put(name, new String(Files.readAllBytes(path), StandardCharsets.ISO_8859_1));
         }
       } catch (IOException e) {
-        // The error is reported later, when the bundle is parsed.
+        // Ignore the I/O error here, because it is reported later, when the bundle is parsed.
       }
     });
   }

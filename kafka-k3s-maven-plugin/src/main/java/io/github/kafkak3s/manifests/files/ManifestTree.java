@@ -103,7 +103,8 @@ public final class ManifestTree {
         add(name, covered, sources);
       }
     });
-    // If kustomizations reference each other in a cycle, none of them is a root.
+    // Also add the remaining directories. They have no kustomization, or their kustomizations
+    // reference each other in a cycle, so that none is a root.
     directories.keySet().stream()
         .filter(name -> !parts.contains(name))
         .forEach(name -> add(name, covered, sources));
@@ -121,7 +122,8 @@ public final class ManifestTree {
         if (Files.isRegularFile(path) && isInside(path, directory)) {
           files.put(file, path);
         }
-        // If Git also ignores the kustomization, it is not significant that it ignores the file.
+        // Record a Git-ignored file only if Git does not also ignore the kustomization that
+        // references the file.
         if (GitIgnore.ignores(path)
             && !GitIgnore.ignores(directory.resolve("kustomization.yaml"))) {
           ignored.add(file);
@@ -131,7 +133,8 @@ public final class ManifestTree {
   }
 
   /**
-   * Checks the real path, because Kustomize does not follow symbolic links out of the directory.
+   * Returns whether the real path of a file is inside a directory. Kustomize does not follow
+   * symbolic links out of the directory.
    */
   private static boolean isInside(Path file, Path directory) {
     try {
@@ -184,8 +187,8 @@ public final class ManifestTree {
   }
 
   /**
-   * Collects unlisted files next to listed files. They are reported as KK9005 and do not form a
-   * separate bundle.
+   * Adds the files that a kustomization does not list but that are next to listed files. Such files
+   * are reported as KK9005 and do not form a separate bundle.
    */
   private void collectUnlisted(
       String name, String below, SortedMap<String, Path> of, Set<String> seen) {

@@ -47,8 +47,8 @@ public final class SiblingBundles {
   private static final int MAX_SEARCHED_PER_NAME = 100;
 
   /**
-   * The maximum number of objects imported because of their selectors, divided equally among
-   * bundles.
+   * The maximum total number of objects that bundles import because the objects select their pods.
+   * The limit is divided equally among the bundles.
    */
   private static final int MAX_IMPORTED = 10_000;
 
@@ -56,7 +56,10 @@ public final class SiblingBundles {
   private final Set<String> directories = new HashSet<>();
   private final Map<String, ManifestSource> withPods = new HashMap<>();
 
-  /** Bundles without pods, keyed by the nearest ancestor directory whose subtree has pods. */
+  /**
+   * The bundles that have no pods. The key is the nearest ancestor directory that contains, at any
+   * depth, a bundle with pods.
+   */
   private final Map<String, List<ManifestSource>> parts = new HashMap<>();
 
   private final Map<String, List<K8sObject>> named = new ConcurrentHashMap<>();
@@ -155,8 +158,8 @@ public final class SiblingBundles {
   }
 
   /**
-   * Returns whether a deployer applies a directory. If its path has no manifests of its own, Flux
-   * applies all directories below the path.
+   * Returns whether a Flux or Argo CD object deploys a directory. If the configured path has no
+   * manifests of its own, Flux applies all directories below that path.
    */
   private boolean applies(Deployer deployer, String directory) {
     if (directories.contains(deployer.path())) {

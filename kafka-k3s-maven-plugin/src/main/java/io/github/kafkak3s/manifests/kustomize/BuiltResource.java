@@ -29,8 +29,8 @@ final class BuiltResource {
   final List<K8sObject> before = new ArrayList<>();
 
   /**
-   * The name prefixes and suffixes applied so far, by kustomization field. Each is preceded by a
-   * slash.
+   * The name prefixes and suffixes applied so far, keyed by {@code namePrefix} or {@code
+   * nameSuffix}. Each value joins the affixes, with a slash before each affix.
    */
   final Map<String, String> affixes = new HashMap<>();
 

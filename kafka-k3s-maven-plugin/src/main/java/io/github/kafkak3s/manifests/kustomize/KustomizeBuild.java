@@ -229,8 +229,8 @@ public final class KustomizeBuild {
   }
 
   /**
-   * Reports objects that are included twice. KK1005 covers distinct objects with the same source
-   * ID.
+   * Reports objects that the kustomization includes twice. Distinct objects that already have the
+   * same ID in their source files are left to rule KK1005.
    */
   private void rejectDuplicates(Layer layer) {
     Map<List<String>, K8sObject> first = new HashMap<>();

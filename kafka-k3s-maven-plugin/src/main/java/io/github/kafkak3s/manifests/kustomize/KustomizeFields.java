@@ -89,7 +89,8 @@ record KustomizeFields(Layer layer, ListedFiles files, K8sObject kustomization) 
   private void labels(YamlNode entry) {
     boolean isSelecting = entry.textAt("includeSelectors").equals("true");
     boolean isOfTemplates = isSelecting || entry.textAt("includeTemplates").equals("true");
-    // Before Kustomize had this field (API 0.21.3), includeTemplates also labelled claim templates.
+    // Before Kustomize API 0.21.3 added includeVolumeClaimTemplates, includeTemplates also labelled
+    // volume claim templates.
     String ofClaims = entry.textAt("includeVolumeClaimTemplates");
     boolean isOfClaims =
         ofClaims.isEmpty() ? isOfTemplates : isSelecting || ofClaims.equals("true");

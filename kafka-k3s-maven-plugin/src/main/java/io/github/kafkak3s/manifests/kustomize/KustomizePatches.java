@@ -141,7 +141,8 @@ record KustomizePatches(Layer layer, ListedFiles files, String directory, boolea
       resource.rememberIdentity();
     }
     YamlMap node = resource.object().node();
-    // Kustomize stores previous names in annotations, so the annotations map exists for the patch.
+    // Kustomize stores the previous names of an object in annotations, so a patch can rely on the
+    // annotations map even if the source file has none.
     boolean isMade = !resource.before.isEmpty()
         && YamlEdits.isNull(node.at("metadata", "annotations"))
         && operations.items().stream()
@@ -154,7 +155,8 @@ record KustomizePatches(Layer layer, ListedFiles files, String directory, boolea
         "annotations");
     for (YamlNode operation : operations.items()) {
       try {
-        // Charge copy and move operations for the whole object.
+        // A copy or move operation can duplicate any part of the object, so subtract the size of
+        // the whole object from the work budget.
         YamlNode touched = operation.at("from") == null ? operation : result;
         if (!layer.notes.spend(touched.scalarsAt().size())) {
           layer.notes.markUnresolved(List.of(resource), operations, "so many patches");
@@ -163,7 +165,8 @@ record KustomizePatches(Layer layer, ListedFiles files, String directory, boolea
         result = JsonPatch.apply(result, strict(operation, result));
       } catch (JsonPatch.Failure e) {
         if (resource.gap == null && !resource.isUnknown) {
-          // Omit the reason for a failed test operation, because it contains the values.
+          // If a JSON patch "test" operation fails, omit the reason from the message, because the
+          // reason contains the compared values.
           layer.notes.reject(
               operation,
               "the patch of %s fails: %s"

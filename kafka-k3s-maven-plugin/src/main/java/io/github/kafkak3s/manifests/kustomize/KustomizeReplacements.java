@@ -251,7 +251,8 @@ record KustomizeReplacements(Layer layer, ListedFiles files, String directory) {
       return;
     }
     try {
-      // Copying an object into itself doubles its size each time, so charge for the size.
+      // Copying an object into itself doubles its size each time, so subtract the size of the
+      // result from the work budget.
       int size = value instanceof YamlScalar ? value.textAt().length() : JsonPatch.size(changed);
       if (layer.notes.spend(found.size() * (size / 10L + 1))) {
         resource.replaceWith(changed);

@@ -72,7 +72,8 @@ record KustomizeTarget(YamlNode target) {
    */
   boolean isNamed(K8sObject object) {
     String namespace = target.textAt("namespace");
-    // The objref of a variable must also match the apiVersion.
+    // If the selector is the objref field of a Kustomize variable, the apiVersion of the object
+    // must match too.
     boolean isOfVariable = target.pointer().endsWith("/objref") && target.at("version") == null;
     return FieldSpecs.isFor(target, object)
         && (!isOfVariable || target.textAt("apiVersion").equals(object.node().textAt("apiVersion")))

@@ -68,8 +68,8 @@ final class Layer {
   }
 
   /**
-   * Charges the work budget for every object. If the budget is exhausted, marks all objects as
-   * unresolved and returns false.
+   * Subtracts the given cost from the work budget once for each object in this layer. If the budget
+   * is exhausted, marks all objects as unresolved and returns false.
    */
   boolean spend(YamlNode entry, long each) {
     boolean isLeft = notes.spend(each * resources.size());

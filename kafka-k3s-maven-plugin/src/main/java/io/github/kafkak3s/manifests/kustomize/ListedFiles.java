@@ -44,7 +44,8 @@ public record ListedFiles(
     int column = scalar.placeOfLine(1).column();
     boolean isMoved = line > scalar.line() && !scalar.text().contains("---");
     String indent = isMoved ? " ".repeat(Math.min(column - 1, 100)) : "";
-    // Kustomize trims the text of patch:, which also trims a trailing block scalar.
+    // Kustomize trims the text of an inline "patch:" field. This also removes trailing whitespace
+    // from a block scalar at the end of the patch.
     String text = scalar.pointer().endsWith("/patch") ? scalar.text().strip() : scalar.text();
     Findings faults = new Findings();
     List<YamlNode> parsed = YamlReader.readAll(
@@ -100,7 +101,7 @@ public record ListedFiles(
   }
 
   static String remote(YamlScalar path) {
-    // Strip the user info, which may contain a token.
+    // Remove the credentials from the URL, because they may contain an access token.
     return path.text().replaceFirst("//[^/@]*+@", "//") + ", which is not among these files";
   }
 }

@@ -108,7 +108,8 @@ record StrategicMerge(BuiltResource resource, BuildNotes notes) {
     }
     if (patch instanceof YamlList list && !key(field).isEmpty()) {
       List<YamlNode> items = new ArrayList<>(list.items());
-      // An item that contains only this directive applies to the whole list.
+      // A list item that contains only "$patch: replace" means that the patch replaces the whole
+      // list.
       boolean isReplaced = items.removeIf(
           item -> item instanceof YamlMap map && map.entries().size() == 1 && isReplacing(map));
       List<YamlNode> old =
@@ -145,8 +146,8 @@ record StrategicMerge(BuiltResource resource, BuildNotes notes) {
       if (value == null || name.equals(DIRECTIVE)) {
         entries.remove(name);
       } else {
-        // A merged value keeps its location in the object; a replaced value is located in the
-        // patch.
+        // A merged value keeps its source location in the base object. A replaced value gets the
+        // source location of the patch.
         boolean isJoined = old != null && value.place().equals(old.value().place());
         entries.put(
             name, new YamlMap.Entry(isJoined ? old.key() : entry.key(), value).insteadOf(old));

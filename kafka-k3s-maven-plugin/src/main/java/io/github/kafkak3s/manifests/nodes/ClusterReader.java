@@ -92,8 +92,9 @@ public final class ClusterReader {
     }
 
     /**
-     * Returns whether this group's quorum hosts may be misspelt names of the given controllers, or
-     * neither group configures a quorum.
+     * Returns whether this group may belong to the given controllers. This is the case if its
+     * quorum host names may be misspelt names of those controllers, or if neither group configures
+     * a quorum.
      */
     boolean mayReferTo(Group controllers) {
       if (!K8sObject.maybeSameNamespace(namespace, controllers.namespace)

@@ -42,10 +42,11 @@ final class ConfigSources {
   }
 
   /**
-   * Returns the configuration that the author intended.
+   * Returns the configuration that the author of the manifests intended, including settings that
+   * never reach Kafka.
    *
    * @param unreadFile a mounted properties file that appears to be meant for this node but is never
-   *     read
+   * read
    */
   OptionsBuilder declared(Optional<ConfigFile> unreadFile) {
     return collect(true, unreadFile);

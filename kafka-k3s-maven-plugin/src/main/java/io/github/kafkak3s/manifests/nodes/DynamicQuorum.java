@@ -15,8 +15,9 @@ public final class DynamicQuorum {
   private DynamicQuorum() {}
 
   /**
-   * Returns whether a node belongs to a generated dynamic quorum. Such a node has either no static
-   * voter list, or a list from before a scale-up that is not longer than the bootstrap server list.
+   * Returns whether a Kafka node belongs to a dynamic quorum that this plugin generated. Such a
+   * node lists bootstrap servers. It may also keep a static voter list from before a scale-up, but
+   * that list has no more entries than the bootstrap server list.
    */
   public static boolean has(KafkaNode node) {
     int voters =

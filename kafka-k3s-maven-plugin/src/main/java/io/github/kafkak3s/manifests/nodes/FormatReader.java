@@ -53,7 +53,8 @@ record FormatReader(
     if (main.kind() == ProcessLaunch.Kind.ENTRYPOINT) {
       return byImage(main.environment());
     }
-    // The entrypoint of an init container's image could format the disk.
+    // The analysis is incomplete if an init container runs the entrypoint of its image, because
+    // that entrypoint could format the disk.
     boolean isFollowed = main.kind() == ProcessLaunch.Kind.SERVER;
     for (ProcessLaunch launch : launches) {
       isFollowed &= launch.isFullyAnalyzed()
@@ -128,8 +129,8 @@ record FormatReader(
   }
 
   /**
-   * Returns what a format command stores. Returns empty if the pod has several such commands, or
-   * edits {@code meta.properties} itself.
+   * Returns the node ID and log directories that a format command writes. Returns empty if the pod
+   * has several format commands, or if the pod edits {@code meta.properties} directly.
    */
   private Optional<FormatTarget> target(ProcessLaunch launch, FormatCall call) {
     long calls =

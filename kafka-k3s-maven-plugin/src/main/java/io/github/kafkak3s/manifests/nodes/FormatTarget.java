@@ -25,7 +25,10 @@ public record FormatTarget(
                 used -> location(formatted, container).equals(location(used, node.container()))));
   }
 
-  /** Identifies a directory across containers, which may mount a volume at different paths. */
+  /**
+   * Returns a key that identifies a directory in every container, even if the containers mount its
+   * volume at different paths.
+   */
   private static List<String> location(LogDirectory directory, Container seenFrom) {
     return directory
         .mount()

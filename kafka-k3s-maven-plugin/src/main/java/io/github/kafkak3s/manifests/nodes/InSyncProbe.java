@@ -50,7 +50,10 @@ public final class InSyncProbe {
     return end > file && words.equals(command(line.substring(file, end)));
   }
 
-  /** Detects the probe script of bundles with older defaults, which calls a Kafka CLI tool. */
+  /**
+   * Returns whether a path is the in-sync probe script, which calls a Kafka CLI tool. Only bundles
+   * generated with an older defaults version use that script.
+   */
   private static boolean isScript(KafkaNode node, String path) {
     ConfigFile file = node.started().files().configs().get(path);
     return file != null

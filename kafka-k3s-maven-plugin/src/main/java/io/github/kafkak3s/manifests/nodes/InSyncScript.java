@@ -6,9 +6,9 @@ import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 
 /**
- * The readiness probe script that waits until a broker's replicas are in sync. Used by bundles with
- * defaults level 5. It needs {@code POD_NAME} and a POSIX shell with {@code sed}, {@code grep},
- * {@code tr} and {@code tail}, which both supported images provide.
+ * The readiness probe script that waits until a broker's replicas are in sync. Bundles generated
+ * with defaults version 5 use it. The script needs {@code POD_NAME} and a POSIX shell with {@code
+ * sed}, {@code grep}, {@code tr} and {@code tail}, which both supported images provide.
  *
  * @param config the directory that contains {@code <pod>.properties}
  * @param scratch a writable directory

@@ -222,9 +222,9 @@ public record KafkaNode(
   }
 
   /**
-   * Returns the unread properties files that were meant to configure this node. Returns an empty
-   * list if the effective configuration is already sufficient, because the files are then just
-   * unused.
+   * Returns the mounted properties files that were meant to configure this node but that Kafka
+   * never reads. Returns an empty list if the node is sufficiently configured without them, because
+   * they are then merely unused.
    */
   public List<ConfigFile> intendedConfigFiles() {
     return isConfigured(effective) ? List.of() : unreadFiles;
@@ -286,7 +286,8 @@ public record KafkaNode(
    */
   public boolean rejectsWildcardController() {
     String tag = container().image().tag().orElse("");
-    // Bitnami never published a 3.9 release after 3.9.0.
+    // Bitnami never published a 3.9 release after 3.9.0, so its tags "3" and "3.9" also mean Kafka
+    // 3.9.0.
     return tag.matches(
             image() == KafkaImage.CONFLUENT
                 ? "7\\.9\\.0(?![0-9]).*"

@@ -38,7 +38,10 @@ public final class NodeReader {
 
   private static final String ADVERTISED = "advertised.listeners";
 
-  /** An address that is reserved for documentation (RFC 5737). */
+  /**
+   * The IP address that is substituted for the pod IP during analysis. It is from a range reserved
+   * for documentation (RFC 5737).
+   */
   private static final String SAMPLE_POD_IP = "192.0.2.213";
 
   private final ManifestSet set;
@@ -127,8 +130,9 @@ public final class NodeReader {
   }
 
   /**
-   * Returns whether an unknown value needs no note: it is a secret, only listener hosts are
-   * unknown, or another rule reports its missing source.
+   * Returns whether an unknown config value can go unreported. This is the case if the value is a
+   * secret, if only listener host names are unknown, or if another rule reports that the source of
+   * the value is missing.
    */
   private static boolean needsNoNote(NodeOption fact, Options options) {
     String name = fact.name().replaceFirst("^listener\\.name\\.[^.]+\\.(?=ssl\\.)", "");
@@ -225,8 +229,9 @@ public final class NodeReader {
   }
 
   /**
-   * Returns the names of the listeners that are advertised by the IP address of the pod. Traces the
-   * startup again with a sample address, because it may pass through variables, scripts and files.
+   * Returns the names of the listeners that advertise the IP address of the pod. The address may
+   * pass through variables, scripts and files, so this method analyzes the pod's startup again with
+   * a sample address.
    */
   private Set<String> advertisedByPodIp(
       ResolvedPod started, Options declared, Optional<ConfigFile> unreadFile) {

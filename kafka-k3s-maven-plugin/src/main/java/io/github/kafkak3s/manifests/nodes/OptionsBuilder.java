@@ -97,8 +97,8 @@ final class OptionsBuilder {
   void environment(Function<String, Optional<String>> option) {
     complete &= environment.complete();
     List<Variable> variables = new ArrayList<>(environment.all());
-    // If a property is set under both names, Bitnami's entrypoint prefers the short name to
-    // KAFKA_CFG_*.
+    // If a property is set both by a KAFKA_CFG_* variable and by a shorter alias, Bitnami's
+    // entrypoint uses the alias, so add the aliases last.
     variables.sort(Comparator.comparing(variable -> !variable.name().startsWith("KAFKA_CFG_")));
     for (Variable variable : variables) {
       option
@@ -131,7 +131,8 @@ final class OptionsBuilder {
         pair = arguments.get(i);
         text = pair.text().shown(ConfigFile.UNKNOWN_PART).substring("--override=".length());
       } else if (arguments.get(i).known().isEmpty()) {
-        // An unknown argument could be any override.
+        // An argument with an unknown value could override any property, so the configuration is
+        // incomplete.
         complete = false;
       }
       int equals = text.indexOf('=');

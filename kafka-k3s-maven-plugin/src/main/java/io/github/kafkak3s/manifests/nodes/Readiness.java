@@ -12,7 +12,10 @@ import java.util.regex.Pattern;
 
 /** Analyzes the conditions under which a Kafka pod becomes ready. */
 public final class Readiness {
-  /** The readiness probe starts only after the startup probe has passed. */
+  /**
+   * The probes that must pass before a pod is ready. The startup probe counts because the readiness
+   * probe starts only after the startup probe has passed.
+   */
   private static final List<String> PROBES = List.of("startupProbe", "readinessProbe");
 
   private Readiness() {}

@@ -101,7 +101,8 @@ public record ReleaseReader(KafkaRelease release, boolean isKnown) {
   }
 
   /**
-   * Custom images can use any versioning, so accept only numbers that look like a Kafka release.
+   * Returns whether a version number looks like a Kafka release. Custom images can use any
+   * versioning scheme, so other numbers are ignored.
    */
   private static boolean mayBeKafka(String version) {
     int major = major(version);

@@ -61,7 +61,10 @@ final class SampleConfig {
             .anyMatch(SampleConfig::mayEditConfig);
   }
 
-  /** Returns whether a command is a script of its own, or is given a configuration path. */
+  /**
+   * Returns whether a command may edit a config file: it runs a shell script other than Kafka's
+   * storage and start scripts, or it has an argument that contains "config".
+   */
   private static boolean mayEditConfig(Command command) {
     return !command.name().matches("kafka-(storage|server-start)(\\.sh)?")
         && (command.name().endsWith(".sh")

@@ -9,8 +9,8 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
- * A Flux Kustomization, or one source of an Argo CD Application: it applies a directory of a Git
- * repository, and may change the objects on the way.
+ * A Flux Kustomization, or one source of an Argo CD Application. A deployer applies a directory of
+ * a Git repository, and may modify the objects before it applies them.
  *
  * @param path the directory, relative to the root of the repository
  * @param overrides the settings that change the objects, by field name
@@ -46,8 +46,8 @@ public record Deployer(K8sObject object, String path, Map<String, YamlMap.Entry>
   }
 
   /**
-   * Returns whether the path may name a directory. The root of the repository is unknown, so either
-   * path may have additional leading segments.
+   * Returns whether this deployer's path may refer to the given directory. The root of the
+   * repository is unknown, so either path may have additional leading segments.
    */
   public boolean mayPointTo(String directory) {
     String other = normalized(directory);

@@ -59,7 +59,7 @@ public final class K8sObject {
     return new K8sObject(other, written);
   }
 
-  /** Returns the object as written in its file, before any Kustomize transformation. */
+  /** Returns the object as written in its source file, before any Kustomize transformation. */
   public K8sObject written() {
     return written;
   }

@@ -13,8 +13,8 @@ public record PodIdentity(Workload workload, int index) {
   public static final int EXAMPLE = -1;
 
   /**
-   * The sample random suffix of a generated pod name. About one real suffix in a thousand has only
-   * digits.
+   * The sample value for the random suffix of a generated pod name. It contains letters, because
+   * only about one real suffix in a thousand consists of digits alone.
    */
   public static final String RANDOM_END = "x7k2q";
 
@@ -24,8 +24,8 @@ public record PodIdentity(Workload workload, int index) {
 
   /**
    * Returns whether a file such as {@code kafka-57.properties} belongs to another pod with a high
-   * ordinal. Files of the first few pods are excluded, because a script may hard-code their names
-   * by mistake.
+   * ordinal. Returns false for the files of the first few pods, because a script may hard-code one
+   * of those file names by mistake.
    */
   public boolean belongsToOtherHighOrdinalPod(String file) {
     if (workload.replicas() <= FIRST_PODS) {
@@ -92,7 +92,8 @@ public record PodIdentity(Workload workload, int index) {
         return name();
       }
     }
-    // Only Kubernetes sets labels with these prefixes, and all of them are handled above.
+    // Only Kubernetes sets labels with the apps.kubernetes.io and statefulset.kubernetes.io
+    // prefixes. The labels that it sets are handled above, so any other such label is empty.
     boolean isOfKubernetes =
         key.startsWith("apps.kubernetes.io/") || key.startsWith("statefulset.kubernetes.io/");
     String written = workload.podLabels().getOrDefault(key, "");

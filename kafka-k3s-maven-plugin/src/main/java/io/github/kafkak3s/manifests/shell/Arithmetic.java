@@ -73,7 +73,7 @@ final class Arithmetic {
 
   private static long number(String raw) {
     if (raw != null && !ShellText.isKnown(raw)) {
-      // Use a nonzero placeholder so that division does not fail.
+      // Treat an unknown operand as 1, not 0, so that dividing by it does not fail.
       return 1;
     }
     String digits = raw == null ? "" : raw.strip();

@@ -13,8 +13,8 @@ record Builtins(RunState run, Interpreter interpreter, SimpleCommands commands, 
   boolean run(String name, List<ShellField> arguments, List<Assignment> declared) {
     List<String> words = SimpleCommands.texts(arguments);
     switch (name) {
-      // break and continue are no-ops, since the enclosing loop body is already treated as
-      // optional.
+      // The break and continue commands can be ignored, because the simulation already assumes that
+      // the loop body may or may not run.
       case ":", "true", "trap", "umask", "ulimit", "shopt", "hash", "alias", "break", "continue" ->
         run.state.status = 0;
       case "false" -> run.state.status = 1;
@@ -103,7 +103,8 @@ record Builtins(RunState run, Interpreter interpreter, SimpleCommands commands, 
       if (equals >= 0) {
         run.assign(name, word.substring(equals + 1));
       } else if (isLocal) {
-        // Shells differ in whether a local variable inherits the outer value.
+        // Shells differ in whether a new local variable inherits the outer value, so treat its
+        // value as unknown.
         run.forget(name);
       }
       names.add(name);
@@ -209,7 +210,8 @@ record Builtins(RunState run, Interpreter interpreter, SimpleCommands commands, 
       content = Content.of(LocatedText.at(run.position().place(), functions));
     }
     if (content == null || !content.isKnown()) {
-      // This Confluent file only sets shell options and does not change variables.
+      // Confluent's bash-config file only sets shell options, so sourcing it leaves the known
+      // variables unchanged.
       if (!path.equals("/etc/confluent/docker/bash-config")) {
         run.unresolved(
             "the unknown content of a file that is read as a script: " + ShellText.ofRaw(path));

@@ -78,7 +78,8 @@ final class CommandReader {
       } else if (!isClosed()) {
         throw in.problem("something unexpected");
       }
-      // Only the next command's text is checked for a use of the exit status.
+      // If this command's text contains $?, record that the exit status of the previous command is
+      // read. Later commands are not checked.
       if (!items.isEmpty()
           && in.text.substring(start, Math.min(in.at, in.text.length())).contains("$?")) {
         Item before = items.remove(items.size() - 1);

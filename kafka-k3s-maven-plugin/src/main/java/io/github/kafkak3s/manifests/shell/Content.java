@@ -13,7 +13,9 @@ final class Content {
   /** Marks a file that was deleted, or deleted on one branch and left empty on the others. */
   static final Content REMOVED = new Content("", List.of());
 
-  /** Input whose content and origin are both unknown. */
+  /**
+   * Placeholder content for an input stream if neither its text nor its source location is known.
+   */
   static final Content LOST = of("\0\n", new ScriptLine(LocatedText.at(Place.ofFile(""), ""), 1));
 
   private final String raw;
@@ -95,7 +97,8 @@ final class Content {
           .plus(other);
     }
     boolean joins = !raw.endsWith("\n");
-    // Unknown lines are appended to an unterminated line, so the rest of that line is unknown too.
+    // If unknown lines are appended to a line that has no final newline, the rest of that line
+    // becomes unknown too.
     boolean isOpen = joins && other.raw.startsWith("\0\n");
     String rest = isOpen ? ShellText.ANY + other.raw.substring(2) : other.raw;
     int joined = (joins ? 1 : 0) + (isOpen && rest.length() > 1 ? 1 : 0);
@@ -105,7 +108,8 @@ final class Content {
   }
 
   /**
-   * Returns the content as raw text, with each run of unknown lines turned into an unknown part.
+   * Returns the content as one string, in which each sequence of unknown lines is replaced by the
+   * marker for an unknown part (NUL).
    */
   String asText() {
     String text = raw.startsWith("\0\n") ? ShellText.ANY + raw.substring(2) : raw;
@@ -192,7 +196,7 @@ final class Content {
       out.add(left.get(i), one.positions.get(i));
     }
     Content merged = out.content().endingLike(ends(one) ? other : one);
-    // The branches may also differ in the final newline.
+    // If only one branch ends with a newline, the end of the merged content is unknown.
     return ends(one) == ends(other) ? merged : merged.plus(of(ShellText.ANY, LOST.position(0)));
   }
 

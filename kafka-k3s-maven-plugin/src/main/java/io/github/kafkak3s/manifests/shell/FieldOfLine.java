@@ -76,8 +76,8 @@ final class FieldOfLine {
     String[] fields = split.split(line, -1);
     boolean isLast = field.equals("NF");
     int index = isLast ? fields.length - 1 : Integer.parseInt(field) - 1;
-    // An unknown part may contain separators, so fields can only be counted up to it from either
-    // end.
+    // An unknown part may contain separators, so the field is unknown if such a part lies between
+    // the field and the end of the line that the counting starts from.
     for (int i = isLast ? index : 0; i <= index && i < fields.length; i++) {
       if (!ShellText.isKnown(fields[i])) {
         return ShellText.ANY;

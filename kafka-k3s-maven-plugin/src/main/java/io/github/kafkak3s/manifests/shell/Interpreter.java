@@ -24,8 +24,8 @@ import java.util.Map;
  */
 final class Interpreter {
   /**
-   * The number of times a loop body is run. After that, values that depend on its changes are
-   * unknown, as are files that are still changing.
+   * The number of times that the simulation runs a loop body. Afterwards, the variables that the
+   * body changed are treated as unknown, and so are the files that still changed in the last round.
    */
   private static final int ROUNDS = 3;
 
@@ -222,9 +222,9 @@ final class Interpreter {
   }
 
   /**
-   * Takes the branch selected by the exit status, or both if the status is unknown. If the
-   * condition tests for an unformatted disk, values read from a formatted disk are assumed to equal
-   * the values that a new disk is formatted with.
+   * Runs the branch that the exit status selects, or both branches if the status is unknown. If the
+   * condition tests whether the disk is unformatted, the variables take their values from the
+   * branch that formats the disk, because a formatted disk is assumed to hold those same values.
    */
   private void branch(Runnable whenTrue, Runnable whenFalse) {
     ShellState state = run.state;
@@ -402,7 +402,8 @@ final class Interpreter {
     String raw = content.asText();
     int end = raw.length();
     boolean endsUnknown = false;
-    // An unknown suffix may be empty, in which case the newlines before it are stripped too.
+    // An unknown part at the end of the output may be empty, so the shell may also strip the
+    // newlines before that part.
     while (end > 0 && (raw.charAt(end - 1) == '\n' || raw.charAt(end - 1) == ShellText.GAP)) {
       end--;
       endsUnknown |= raw.charAt(end) == ShellText.GAP;
@@ -418,7 +419,7 @@ final class Interpreter {
     run.isLast = false;
     subshell(() -> {
       run.state.out = pipe;
-      // Outside POSIX mode, bash does not inherit -e in $( ).
+      // Outside POSIX mode, bash turns off "set -e" inside a command substitution.
       run.state.errexit = false;
       block(body);
     });

@@ -40,7 +40,8 @@ record ParameterValues(RunState run, Expansion expansion) {
   private void all(ParameterExpansion parameter, FieldList fields) {
     List<String> words = run.state.words;
     if (run.state.wordsUnknown || !parameter.operator().isEmpty()) {
-      // The number of words is unknown, even if the expansion is quoted.
+      // If the positional parameters are unknown, even a quoted expansion can produce any number of
+      // words.
       fields.value(ShellText.ANY, false);
       return;
     }
@@ -107,7 +108,9 @@ record ParameterValues(RunState run, Expansion expansion) {
   }
 
   /**
-   * Appends the operator's operand if {@code isMeant} is true, and an empty string if it is false.
+   * Appends the operand of an expansion such as {@code ${name:-operand}}. If {@code isMeant} is
+   * {@code NO}, appends an empty string instead, and if it is {@code UNKNOWN}, appends an unknown
+   * part.
    */
   private void operand(TriState isMeant, ParameterExpansion parameter, FieldList fields) {
     if (isMeant != TriState.YES) {

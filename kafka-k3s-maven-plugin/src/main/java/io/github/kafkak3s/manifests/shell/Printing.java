@@ -27,7 +27,7 @@ record Printing(RunState run) {
         return;
       }
       ScriptLine position = new ScriptLine(run.source, argument.line);
-      // The word may expand to nothing, so a separating space is not guaranteed.
+      // An unknown argument may expand to no word at all, so echo may not print a space next to it.
       boolean isAny = argument.many && text.equals(ShellText.ANY);
       if (i > first && !isAny && !mayVanish) {
         out = out.plus(Content.of(" ", position));
@@ -39,7 +39,8 @@ record Printing(RunState run) {
   }
 
   /**
-   * Gives each output line its own location, if the script word has the same number of newlines.
+   * Attaches source locations to printed text. If the text has as many newlines as the script word
+   * that produced it, each output line points to its own script line.
    */
   private Content located(String text, ShellField argument, ScriptLine position) {
     String[] parts = text.split("\n", -1);

@@ -66,7 +66,10 @@ final class Regex {
     return !alternates;
   }
 
-  /** Returns a matcher whose work is charged to the budget, so that slow matches are aborted. */
+  /**
+   * Returns a matcher that subtracts each character it reads from the work budget, so that slow
+   * matches are aborted.
+   */
   Matcher matcher(String text, RunBudget budget) {
     return pattern.matcher(new CountedText(text, () -> budget.work(1)));
   }

@@ -39,7 +39,7 @@ final class RunBudget {
     }
   }
 
-  /** Charges the budget for a newly built string and returns the string. */
+  /** Subtracts the length of a newly built string from the work budget and returns the string. */
   String text(String text) {
     if (text.length() > MAX_TEXT_LENGTH) {
       throw new Exhausted("a text of more than " + MAX_TEXT_LENGTH + " characters");

@@ -47,8 +47,8 @@ final class RunState {
   int conditionDepth;
 
   /**
-   * The result that the last test would have on an unformatted disk. Set only if that test checked
-   * for {@code meta.properties} and its result is unknown.
+   * The result that the last shell test would have on an unformatted Kafka disk. The value is
+   * {@code UNKNOWN} unless that test checked for {@code meta.properties} and could not be decided.
    */
   TriState onNewDisk = TriState.UNKNOWN;
 
@@ -63,16 +63,25 @@ final class RunState {
   /** Whether the script has a syntax error, which makes its outcome unknown. */
   boolean unreadable;
 
-  /** Positive while a failure would be handled instead of ending the script. */
+  /**
+   * The number of enclosing constructs, such as conditions, that handle a command failure so that
+   * it does not end the script.
+   */
   int handledFailures;
 
-  /** Positive while the next command reads {@code $?}. */
+  /**
+   * The number of enclosing commands that are followed by a command that reads their exit status
+   * through {@code $?}.
+   */
   int statusReads;
 
   /** The reason for the first failing branch, or null if no branch has failed. */
   Issue failure;
 
-  /** The number of times a successful branch has left through exit, return or exec. */
+  /**
+   * The number of times that a branch has ended early through {@code exit}, {@code return} or
+   * {@code exec}. Exits with a failure status are not counted.
+   */
   int jumps;
 
   /** Whether the current command was started with {@code &}. */

@@ -90,7 +90,7 @@ final class SedReader {
     if (!isEnd()) {
       return null;
     }
-    // Over-approximate an unknown part of the pattern with ".*".
+    // An unknown part of the sed pattern could match any text, so replace it with ".*".
     Regex regex = Regex.of(body.replace(ShellText.ANY, ".*"), extended);
     return regex == null || !regex.isExact()
         ? null

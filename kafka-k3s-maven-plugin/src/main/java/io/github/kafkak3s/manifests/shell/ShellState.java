@@ -8,7 +8,10 @@ import java.util.Map;
 import java.util.Set;
 import java.util.function.Function;
 
-/** The state of a shell at one point in a run. It is copied when a condition is unknown. */
+/**
+ * The state of a shell at one point in a script. If a condition is unknown, the state is copied so
+ * that both branches can be simulated.
+ */
 final class ShellState {
   /** An unknown exit status. */
   static final int UNKNOWN = -1;
@@ -39,7 +42,7 @@ final class ShellState {
   boolean pipefail;
   boolean allexport;
 
-  /** Whether every branch that has not failed reaches this point. */
+  /** Whether this point in the script is always reached, unless the script fails earlier. */
   boolean certain = true;
 
   /** Whether unsupported code may have set arbitrary variables. */

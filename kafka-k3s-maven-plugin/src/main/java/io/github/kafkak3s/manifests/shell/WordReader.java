@@ -226,7 +226,7 @@ record WordReader(Cursor in) {
     try {
       meant = JAVA_ESCAPE.matcher(text).find() ? meant : text.translateEscapes();
     } catch (IllegalArgumentException e) {
-      // The text has an escape that Java does not support, such as \x.
+      // The text has an escape that Java does not support, such as \x, so its value stays unknown.
     }
     return ShellText.isKnown(meant) ? new Literal(meant, true) : new UnknownPart("$' '", true);
   }

@@ -54,7 +54,10 @@ public record BrokerDetector(
   private static final Set<String> NON_PERSISTENT_SOURCES =
       Set.of("", "emptyDir", "configMap", "secret", "projected", "downwardAPI");
 
-  /** Programs that rule out a Kafka node, regardless of other evidence. */
+  /**
+   * If a container runs one of these programs, it is not treated as a Kafka node, regardless of
+   * other evidence.
+   */
   private static final Set<String> OTHER_PROGRAMS =
       Set.of("java", "nc", "nginx", "node", "sleep", "socat", "tail");
 
@@ -81,7 +84,8 @@ public record BrokerDetector(
     List<String> own = names.stream().filter(KafkaImage.BITNAMI::isOwnVariable).toList();
     boolean hasMount = container.mounts().stream()
         .anyMatch(mount -> BITNAMI.matcher(mount.path()).matches());
-    // Custom images borrow the prefix, but not the variables that control Bitnami's scripts.
+    // Custom images also use the KAFKA_CFG_ prefix, so also require one of the other variables that
+    // control Bitnami's scripts.
     boolean hasOwnLogDirs = own.contains(BITNAMI_PREFIX + "LOG_DIRS")
         && own.stream().anyMatch(name -> !name.startsWith(BITNAMI_PREFIX));
     boolean hasOthers = names.stream()
@@ -131,7 +135,8 @@ public record BrokerDetector(
   public static List<Container.Mount> persistentMounts(Workload workload, Container container) {
     List<Container.Mount> lasting = new ArrayList<>();
     for (Container.Mount mount : container.mounts()) {
-      // Either a volume claim template, or a misspelt volume name that the API server will reject.
+      // Treat the mount as persistent if it names a volume claim template. Do the same for a
+      // misspelt volume name, which the API server will reject.
       boolean isClaim = workload.claim(mount.volume()).isPresent()
           || workload.volume(mount.volume()).isEmpty();
       if (!mount.readOnly()

@@ -77,7 +77,10 @@ public record ConfigFile(
    */
   public record Entry(String name, String value, Place place) {}
 
-  /** Returns an ID of the source key, which is the same in every pod that mounts it. */
+  /**
+   * Returns an ID for the ConfigMap or Secret key that this file comes from. The ID is the same in
+   * every pod that mounts the key.
+   */
   public String identity() {
     return source.kind() + "/" + source.namespace() + "/" + source.name() + "/" + key;
   }

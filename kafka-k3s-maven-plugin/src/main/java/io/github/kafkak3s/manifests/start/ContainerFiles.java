@@ -55,7 +55,8 @@ public record ContainerFiles(
         boolean isOfKeys =
             volume.get().at("configMap") != null || volume.get().at("secret") != null;
         if (isOfKeys && !subPath.get().isEmpty() && files.texts.size() == known) {
-          // The key is missing or its value is not text.
+          // The content of the mount is unknown, because the key named by subPath is missing or its
+          // value is not text.
           files.unknown.add(mount);
         }
       }
@@ -151,8 +152,8 @@ public record ContainerFiles(
       List<YamlNode> items = map.itemsAt("items");
       if (items.isEmpty()) {
         for (Map.Entry<String, ConfigKey> key : keys.entrySet()) {
-          // Skip other pods' files. With one file per pod, the cost would be quadratic in the
-          // replica count.
+          // Skip the files that belong to other pods. If a ConfigMap has one file per pod, reading
+          // all of them for every pod would take quadratic time.
           if (!subPath.isEmpty() || !pod.belongsToOtherHighOrdinalPod(key.getKey())) {
             file(key.getKey(), key.getValue());
           }

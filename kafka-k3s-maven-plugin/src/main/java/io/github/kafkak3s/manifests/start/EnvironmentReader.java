@@ -54,7 +54,8 @@ final class EnvironmentReader {
     for (EnvEntry entry : container.env()) {
       entry(entry);
     }
-    // Added last: the container runtime sets HOSTNAME, so the kubelet cannot expand $(HOSTNAME).
+    // Add HOSTNAME after all other variables: the container runtime sets it, so the kubelet cannot
+    // expand $(HOSTNAME) in them.
     Place place = pod.workload().object().place();
     Optional<String> host = pod.hostName();
     variables.putIfAbsent(

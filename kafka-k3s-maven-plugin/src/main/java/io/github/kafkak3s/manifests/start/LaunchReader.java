@@ -39,7 +39,7 @@ final class LaunchReader {
       "/run.sh");
   private static final String BITNAMI_ENTRYPOINT = "/opt/bitnami/scripts/kafka/entrypoint.sh";
 
-  /** Sources of a new random ID on every use. */
+  /** The commands and files that return a new random UUID each time a script uses them. */
   private static final List<String> RANDOM = List.of("uuidgen", "/proc/sys/kernel/random/uuid");
 
   /**
@@ -267,7 +267,8 @@ final class LaunchReader {
     LocatedWord word = line.get(at);
     List<LocatedWord> arguments = line.subList(at + 1, line.size());
     if (flags.isCommand()) {
-      // The word after the script is $0.
+      // With "sh -c", the first argument after the script becomes $0, so it is not a positional
+      // parameter.
       List<LocatedWord> positional =
           arguments.isEmpty() ? arguments : arguments.subList(1, arguments.size());
       YamlScalar scalar = word.known().map(scalars::get).orElse(null);

@@ -94,8 +94,8 @@ public final class Placeholders {
   }
 
   /**
-   * Resolves references as the author intended. References to the pod's variables are replaced by
-   * their values, and any other reference becomes an unknown part.
+   * Resolves variable references as the author of the manifest intended. References to the pod's
+   * variables are replaced by their values, and any other reference is marked as unknown text.
    */
   public static ShellText resolveAsIntended(ShellText text, Environment environment) {
     String raw = text.raw();

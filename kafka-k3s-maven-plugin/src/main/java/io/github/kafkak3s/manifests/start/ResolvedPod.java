@@ -108,8 +108,8 @@ public record ResolvedPod(
   }
 
   /**
-   * Returns whether a script mentions a file, or unanalyzed code may derive Kafka's properties file
-   * from it.
+   * Returns whether a mounted file may reach Kafka as a copy. This is the case if a script mentions
+   * the file, or if code that could not be analyzed may derive Kafka's properties file from it.
    */
   public boolean mayBeCopied(ConfigFile file) {
     boolean isUnseen = main.kind() == ProcessLaunch.Kind.SERVER && readFile().isEmpty();

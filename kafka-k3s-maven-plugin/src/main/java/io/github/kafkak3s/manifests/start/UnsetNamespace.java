@@ -89,8 +89,9 @@ public final class UnsetNamespace {
   }
 
   /**
-   * Requires two labels before the unknown part. After only one, that part could be both Service
-   * and namespace.
+   * Returns whether the unknown part of a host name follows exactly two DNS labels, the pod and the
+   * Service. After only one label, the unknown part could contain both the Service and the
+   * namespace.
    */
   private static boolean isPodAndService(String raw, int end) {
     int points = 0;

@@ -18,7 +18,10 @@ import org.junit.jupiter.api.Test;
  * Checks that results for partly unknown texts hold for every possible value of the unknown parts.
  */
 class PartlyKnownTest {
-  /** Uses a small alphabet so that texts often match. A question mark becomes an unknown part. */
+  /**
+   * Generates partly unknown texts from a small alphabet, so that the texts often match each other.
+   * Each question mark becomes an unknown part.
+   */
   @Provide
   Arbitrary<String> gapped() {
     return Arbitraries.strings().withChars("ab-?").ofMaxLength(6).map(PartlyKnownTest::raw);

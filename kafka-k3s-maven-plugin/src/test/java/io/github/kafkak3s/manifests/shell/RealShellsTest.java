@@ -120,8 +120,8 @@ class RealShellsTest {
     for (String name : names) {
       ShellText claim = ours.get(name);
       String truth = real.get(name);
-      // An absent value must not be predicted as known, and a present value must match the
-      // prediction.
+      // If the real shell has no such value, the simulation must not claim to know one. Otherwise
+      // the simulated value must match the real value.
       boolean holds = claim != null
           && (truth == null
               ? !exactly && !claim.isKnown()

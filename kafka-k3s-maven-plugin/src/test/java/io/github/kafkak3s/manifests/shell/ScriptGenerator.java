@@ -76,8 +76,8 @@ final class ScriptGenerator {
         + "C=; D=5; N=3\nexport A B C D N\n");
     script.append(
         "printf '%s\\n' node.id=@ID@ 'k = v w' a-b-c > \"$T/one\"\n: > \"$T/two\"\n: > \"$T/out\"\n");
-    // A strict script may exit inside a function, which exposes the function's local variables.
-    // Functions in such scripts therefore use a local variable with a unique name.
+    // A script with "set -e" or "set -u" may exit inside a function, which exposes the function's
+    // local variables. Functions in such scripts therefore use a local variable with a unique name.
     strict = upTo(4) == 0 && !usesEnvironmentInputs;
     if (strict) {
       script.append(pick(List.of("set -u\n", "set -e\n", "set -eu\n")));

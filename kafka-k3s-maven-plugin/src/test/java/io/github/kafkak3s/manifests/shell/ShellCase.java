@@ -53,7 +53,7 @@ final class ShellCase {
         case "#file" -> file(value, lines, i + 1);
         case "#command" -> command = value;
         default -> {
-          // An ordinary comment.
+          // Any other line that starts with # is an ordinary comment and is ignored.
         }
       }
     }
