@@ -50,8 +50,8 @@ public final class FuzzRun {
   /**
    * Starts a watchdog for the calling thread, with the default timeout.
    *
-   * @param name the name of the fuzz target; failing inputs are saved in <<<<<<< HEAD
-   *     {@code target/fuzz/<name>-failed} ======= {@code target/fuzz/<name>-failed} >>>>>>> english
+   * @param name the name of the fuzz target; failing inputs are saved in {@code
+   * target/fuzz/<name>-failed}
    */
   public FuzzRun(String name, Step trial, InputWriter files) {
     this(name, DEFAULT_TIMEOUT, trial, files);

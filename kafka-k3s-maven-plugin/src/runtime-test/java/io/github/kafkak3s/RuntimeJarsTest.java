@@ -30,7 +30,10 @@ import org.junit.jupiter.params.provider.FieldSource;
 class RuntimeJarsTest {
   private static final int JAVA_11_CLASS_VERSION = 55;
 
-  /** {@code kubectl apply} copies each object into an annotation, which is limited to 256 KiB. */
+  /**
+   * The size limit for a Base64-encoded jar. {@code kubectl apply} copies each object into an
+   * annotation, which is limited to 256 KiB.
+   */
   private static final int MAX_BASE64_LENGTH = 250_000;
 
   @ParameterizedTest
@@ -63,7 +66,10 @@ class RuntimeJarsTest {
     }
   }
 
-  /** {@code node.jar} uses Kafka internals, which can move between releases. */
+  /**
+   * Compiles the sources of {@code node.jar} against each Kafka release, because they use Kafka
+   * internals, which can move between releases.
+   */
   @Tag("slow")
   @ParameterizedTest
   @FieldSource("io.github.kafkak3s.lab.LabBundles#RELEASES")

@@ -20,7 +20,10 @@ import java.util.regex.Pattern;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Tests that links in Markdown files, and page names in the plugin's messages, have a target. */
+/**
+ * Tests that every link in a Markdown file, and every documentation page named in the plugin's
+ * messages, points to something that exists.
+ */
 class DocumentationLinksTest {
   private static final Path ROOT = CaseFiles.repository();
   private static final Pattern CODE_BLOCK = Pattern.compile("(?ms)^ *```.*?^ *```$");

@@ -22,10 +22,13 @@ import java.util.stream.IntStream;
  * after a kept line is appended to that line.
  */
 public final class LineEdits {
-  /** Starts a test expectation at the end of a line. */
+  /** The marker that starts a test expectation comment at the end of a line. */
   public static final String MARKER = "# expect:";
 
-  /** Longer runs of removed lines are abbreviated to their first line and a count. */
+  /**
+   * The maximum number of consecutive removed lines that a diff lists in full. Longer runs are
+   * abbreviated to their first line and a count.
+   */
   private static final int MAX_LISTED_REMOVALS = 4;
 
   /**

@@ -116,7 +116,7 @@ class PackageDependenciesTest {
           ROOT + "inspect..",
           ROOT + "forward..",
           "org.apache.kafka..",
-          "org.slf4j..", // A dependency of Kafka's clients.
+          "org.slf4j..", // SLF4J is allowed because Kafka's client library depends on it.
           "java..",
           "javax..");
 

@@ -12,8 +12,8 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /**
- * Reads the KRaft quorum from the committed manifests by matching the lines that the generator
- * writes.
+ * Reads the KRaft quorum settings from the committed manifests, by matching the text lines that the
+ * generator writes.
  */
 final class CommittedQuorum {
   /**
@@ -37,7 +37,8 @@ final class CommittedQuorum {
   /**
    * Reads the quorum from the text of a cluster's ConfigMaps and StatefulSets.
    *
-   * @param allConfigMaps the ConfigMaps of the committed cluster, also those of dropped pools
+   * @param allConfigMaps all ConfigMaps of the committed cluster, including those of node pools
+   * that were removed from kafka.yaml
    * @param isRenewed whether to adopt the current defaults that do not restart pods
    */
   static FormedQuorum read(

@@ -52,7 +52,8 @@ record CommittedStatefulSets(
 
   /**
    * Finds the committed StatefulSets of a cluster. If the cluster's environment was renamed or
-   * newly introduced, they stay in the previous directory until the next compile.
+   * newly introduced, the StatefulSets are still in the previous output directory, so that
+   * directory is searched too.
    *
    * @param directories the directories of all bundles that kafka.yaml compiles to
    */
@@ -119,8 +120,8 @@ record CommittedStatefulSets(
   }
 
   /**
-   * Returns the defaults that this cluster's bundle keeps. If its StatefulSets differ, which only
-   * happens after a merge, the oldest defaults are used.
+   * Returns the defaults version that the committed bundle was generated with. If the StatefulSets
+   * have different versions, which only happens after a merge, the oldest version is used.
    */
   Optional<Defaults> defaults() {
     return texts.values().stream()

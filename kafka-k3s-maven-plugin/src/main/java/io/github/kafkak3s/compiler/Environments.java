@@ -105,8 +105,8 @@ final class Environments {
   }
 
   /**
-   * Rejects an image digest shared by different Kafka versions: all environments would run the same
-   * version.
+   * Reports an error if environments pin different Kafka versions to the same image digest, because
+   * the digest would make them all run the same version.
    */
   private void rejectSharedDigests(Findings findings) {
     Map<String, ImageRef> pinned = new HashMap<>();
@@ -133,8 +133,8 @@ final class Environments {
   }
 
   /**
-   * Adds the environment names to a finding in the shared base if it affects only some
-   * environments.
+   * Prefixes a finding's message with environment names, if the finding is in the part of
+   * kafka.yaml that all environments share but affects only some of them.
    */
   private Finding withEnvironmentNames(List<String> some, Finding finding) {
     boolean isNamed =

@@ -16,19 +16,24 @@ import java.util.Optional;
 import java.util.Set;
 
 /**
- * Chooses the {@link Defaults} of each cluster.
+ * Chooses the {@link Defaults} (the versions of the generated output) for each cluster.
  *
  * <p>A new cluster gets the newest defaults. A committed cluster keeps its defaults, so that a
- * plugin upgrade alone changes no file. Each part advances when a change of kafka.yaml affects that
- * part anyway. Detecting this requires a rendering, so such a cluster is rendered again.
- * Thread-safe.
+ * plugin upgrade alone changes no file. The Kafka pods, the provisioner and the admission policy
+ * are each upgraded only when a change to kafka.yaml affects them anyway. Such a change is detected
+ * by rendering the cluster, which is then rendered again with the newer defaults. This class is
+ * thread-safe.
  */
 final class KeptDefaults {
   private final Optional<CommittedBundles> bundles;
   private final Set<String> directories = new HashSet<>();
   private final OptionCatalogues catalogues = new OptionCatalogues();
 
-  /** @param clusters all clusters that kafka.yaml declares */
+  /**
+   * Creates an instance that looks up each cluster's defaults in the committed bundles.
+   *
+   * @param clusters all clusters that kafka.yaml declares
+   */
   KeptDefaults(Optional<CommittedBundles> bundles, List<KafkaFile> clusters) {
     this.bundles = bundles;
     for (KafkaFile cluster : clusters) {
@@ -55,7 +60,10 @@ final class KeptDefaults {
     return advance(rendering, committed);
   }
 
-  /** A cluster with {@code bootstrap: false} already has records, which no default may delete. */
+  /**
+   * Returns the defaults for a cluster that has no committed bundle. A cluster with {@code
+   * bootstrap: false} already has records, so it must not get any default that could delete them.
+   */
   private static Defaults ofNew(KafkaFile file) {
     return file.spec().value(KafkaSpec.BOOTSTRAP) ? Defaults.NEWEST : Defaults.ofExistingCluster();
   }
@@ -63,7 +71,8 @@ final class KeptDefaults {
   private Rendering advance(Rendering kept, CommittedStatefulSets committed) {
     Defaults.Level level = defaults(kept).level();
     Rendering now = kept;
-    // One level at a time, because a patch may only apply to the output of older levels.
+    // Upgrade one defaults version at a time, because a user's patch may only apply to the output
+    // of an older version.
     while (defaults(now).level() != OlderDefaults.reachableFrom(level)
         && committed.allPodsRestartWith(now.texts())) {
       Optional<Rendering> next = with(defaults(now).next(), "newer defaults", now, committed);

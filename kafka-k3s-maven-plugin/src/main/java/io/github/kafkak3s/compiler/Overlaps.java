@@ -35,8 +35,8 @@ final class Overlaps {
   }
 
   /**
-   * Records node ports and K3s ServiceLB ports. Each can be allocated only once, because the nodes
-   * listen on it.
+   * Records the node ports and K3s ServiceLB ports of a Service. Each such port can be used only
+   * once per Kubernetes cluster, because every Kubernetes node listens on it.
    */
   private static void addPorts(Map<?, ?> spec, Set<String> own) {
     if (spec.get("ports") instanceof List<?> ports) {

@@ -22,7 +22,8 @@ final class SharedNamespaces {
     }
     Owner owner = new Owner(file.name(), bundle.directory(), text);
     Owner first = owners.putIfAbsent(namespace, owner);
-    // Clusters of the same name must be on different Kubernetes clusters.
+    // Skip Kafka clusters with the same name, because they can only be deployed to different
+    // Kubernetes clusters.
     if (first != null
         && !first.cluster().equals(owner.cluster())
         && !first.text().equals(text)) {

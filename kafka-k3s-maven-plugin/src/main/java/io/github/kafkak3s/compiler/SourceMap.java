@@ -20,9 +20,10 @@ import java.util.List;
 import java.util.Map;
 
 /**
- * Maps a value in a generated object back to its source location in kafka.yaml: the field's key, or
- * the nearest parent key if the field is omitted. {@link PodSpecFields} carry their own locations.
- * Every other field must be mapped here, which {@code EveryFieldTest} enforces.
+ * Maps a value in a generated object back to its source location in kafka.yaml: the key of the
+ * field that the value comes from, or the nearest parent key if that field is omitted. The {@link
+ * PodSpecFields} record their own locations. Every other kafka.yaml field must be mapped in this
+ * class, which {@code EveryFieldTest} enforces.
  */
 public record SourceMap(KafkaFile file) {
   private static final String OPTION_NAME = "[a-z][a-z0-9-]*(\\.[a-z0-9-]+)+";

@@ -44,7 +44,10 @@ import org.apache.kafka.common.serialization.StringDeserializer;
 import org.apache.kafka.common.serialization.StringSerializer;
 import org.junit.jupiter.api.DynamicTest;
 
-/** The backup program on real brokers, with real restic. The cases build on each other. */
+/**
+ * Test cases that run the backup program against real brokers, with real restic. Each case depends
+ * on the state left by the previous cases.
+ */
 final class BackupCases {
   private static final int RETRY = 1;
   private static final int NEEDS_USER = 2;
@@ -114,7 +117,8 @@ final class BackupCases {
     cluster
         .admin()
         .createTopics(List.of(
-            // With one replica, the partitions are in the backups of different brokers.
+            // This topic has only one replica, so its partitions end up in the backups of different
+            // brokers.
             new NewTopic(PLAIN, PARTITIONS, (short) 1),
             new NewTopic(TRANSACTIONAL, PARTITIONS, (short) 2)
                 .configs(Map.of("segment.ms", "1000", "min.insync.replicas", "2")),
@@ -207,7 +211,10 @@ final class BackupCases {
     awaitInSyncReplicas(TRANSACTIONAL, 2);
   }
 
-  /** The broker also finds a directory without a topic, as an interrupted restore may leave it. */
+  /**
+   * Tests that restored records survive broker crashes. One broker also starts with a partition
+   * directory that belongs to no topic, which an interrupted restore can leave behind.
+   */
   private void keepsRecordsWhenBrokersCrash() throws Exception {
     Run writer = cluster.workload("write", List.of(COMPACTED));
     String more = writer.awaitOutput(BackupWorkload.READY).output();

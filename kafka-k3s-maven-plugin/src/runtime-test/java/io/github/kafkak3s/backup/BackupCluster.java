@@ -22,7 +22,10 @@ import java.util.concurrent.TimeUnit;
 import java.util.stream.Stream;
 import org.apache.kafka.clients.admin.Admin;
 
-/** Two loopback brokers with two disks each, a restic repository, and the jars of a bundle. */
+/**
+ * A test cluster for backups: two brokers on loopback addresses with two disks each, a restic
+ * repository, and the backup and provisioner jars.
+ */
 final class BackupCluster implements AutoCloseable {
   static final String PASSWORD = "correct";
 
@@ -34,7 +37,7 @@ final class BackupCluster implements AutoCloseable {
   private final Admin admin;
   private int runs;
 
-  /** A process that was started. */
+  /** A started child process and the file that receives its output. */
   record Run(Process process, Path log) {
     String output() throws IOException {
       return Files.readString(log);

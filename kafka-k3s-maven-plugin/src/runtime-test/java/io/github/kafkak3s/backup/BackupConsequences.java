@@ -9,7 +9,10 @@ import org.junit.jupiter.api.DynamicContainer;
 import org.junit.jupiter.api.DynamicTest;
 import org.junit.jupiter.api.TestFactory;
 
-/** Kafka does not document that it adopts segment files, so every release line is tested. */
+/**
+ * Tests backup and restore on every Kafka release line, because restore relies on undocumented
+ * behaviour: Kafka loads segment files that were placed in its log directory.
+ */
 class BackupConsequences {
   @TestFactory
   Stream<DynamicContainer> everyRelease() {

@@ -13,7 +13,10 @@ import org.apache.kafka.clients.consumer.OffsetAndMetadata;
 import org.junit.jupiter.api.Test;
 
 class ManifestTest {
-  /** Backups in this format exist. Do not edit this text. */
+  /**
+   * A backup manifest in format version 1. Do not edit this text, because existing backups use this
+   * format and must stay readable.
+   */
   private static final String VERSION_1 = """
       format=1
       topic/orders/id=q3mBf0RzTkSVh7nXw2LdYA

@@ -27,7 +27,10 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.function.Executable;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Kafka's own classes write the input segments and read the output. */
+/**
+ * Tests {@link RebuiltLog}, using Kafka's own record classes to write the input segments and to
+ * read the rebuilt segments.
+ */
 class RebuiltLogTest {
   private static final long DAY = 86_400_000;
 
@@ -85,7 +88,8 @@ class RebuiltLogTest {
       flipped[position] ^= 0x41;
       segment(0, plain(0, "a"), Arrays.copyOf(intact, position));
       assertThrows(BackupException.class, () -> build(2), "truncated at " + position);
-      // The checksum does not cover the leader epoch, which is overwritten anyway.
+      // Skip bytes 12 to 15, the leader epoch: the checksum does not cover them, and the rebuild
+      // overwrites them anyway.
       if (position < 12 || position >= 16) {
         segment(0, plain(0, "a"), flipped);
         assertThrows(BackupException.class, () -> build(2), "damaged at " + position);

@@ -27,12 +27,15 @@ import org.apache.kafka.common.errors.RetriableException;
 import org.apache.kafka.common.errors.UnknownTopicOrPartitionException;
 
 /**
- * Hands rebuilt partitions to a running broker. When a broker creates a partition, it opens the
- * files that already are in the partition's directory. Kafka does not document this, so the result
- * is verified.
+ * Makes a running broker load ("adopt") rebuilt partition directories. When a broker creates a
+ * partition, it opens any files that are already in the partition's directory. Kafka does not
+ * document this behaviour, so this class verifies the result.
  */
 final class Adoption {
-  /** A file that identifies a partition directory as rebuilt, until the adoption is verified. */
+  /**
+   * The name of the marker file in a rebuilt partition directory. The file is removed once the
+   * broker is known to serve the partition.
+   */
   private static final String MARKER = "kafka-k3s-restore";
 
   private static final Pattern PARTITION_DIRECTORY = Pattern.compile("(.+)-[0-9]+");
@@ -68,14 +71,18 @@ final class Adoption {
     }
   }
 
-  /** Moves the directories into place, and creates the topic with this broker as only replica. */
+  /**
+   * Moves the rebuilt partition directories into the broker's log directories, and creates the
+   * topic with this broker as the only replica.
+   */
   void createTopic(Download download) throws IOException, ExecutionException, InterruptedException {
     if (disks.size() > 1) {
       chooseLogDirectories(download);
     }
     for (TopicPartition partition : topic.partitions()) {
       Files.createFile(download.directory(partition).resolve(MARKER));
-      // This fails if the target exists, so it never replaces a directory of Kafka.
+      // The move fails if the target exists, so it never replaces a partition directory that Kafka
+      // owns.
       Files.move(
           download.directory(partition),
           download.disk(partition).logDirectory().resolve(partition.toString()));
@@ -90,7 +97,8 @@ final class Adoption {
   }
 
   /**
-   * For a replica that does not exist yet, the broker fails but remembers the directory (KIP-113).
+   * Assigns each partition to a log directory before the topic is created. For a replica that does
+   * not exist yet, the broker returns an error but remembers the requested directory (KIP-113).
    */
   private void chooseLogDirectories(Download download)
       throws ExecutionException, InterruptedException {
@@ -163,7 +171,10 @@ final class Adoption {
     return true;
   }
 
-  /** Hides the records that had been deleted, but still shared a segment with newer ones. */
+  /**
+   * Restores the log start offset of each partition. This hides records that were deleted before
+   * the backup but were still stored in the same segment as newer records.
+   */
   void restoreStartOffsets() throws ExecutionException, InterruptedException {
     ConfigResource resource = new ConfigResource(ConfigResource.Type.TOPIC, topic.name());
     if (RetentionCheck.deletesRecords(

@@ -10,7 +10,10 @@ import java.util.stream.Collectors;
 import org.apache.kafka.clients.admin.Admin;
 import org.apache.kafka.common.KafkaException;
 
-/** Backs up one broker. The caller removes the hard links afterwards. */
+/**
+ * Backs up the partitions of one broker. The backup creates hard links to the segment files, which
+ * the caller must remove afterwards.
+ */
 final class Backup {
   private static final int MAX_REPOSITORY_CHECKS = 12;
   private static final long REPOSITORY_CHECK_MILLIS = 5_000;
@@ -52,7 +55,10 @@ final class Backup {
     }
   }
 
-  /** Only the first broker creates the repository: two concurrent runs of init can corrupt it. */
+  /**
+   * Waits until the restic repository exists. Only the first broker creates it, because two
+   * concurrent runs of {@code restic init} can corrupt it.
+   */
   private void openRepository() throws IOException, InterruptedException {
     for (int checks = 1; !restic.repositoryExists(); checks++) {
       if (broker.equals(settings.firstBroker())) {
@@ -69,7 +75,10 @@ final class Backup {
     }
   }
 
-  /** Lets the provisioner know which topics it must not create empty if they vanish. */
+  /**
+   * Records the backed-up topics in the ledger topic, so that the provisioner does not recreate
+   * them as empty topics if they disappear.
+   */
   private void recordInLedger(Manifest manifest) throws InterruptedException {
     String expiry = Instant.now().plus(settings.retention()).toString();
     Map<String, String> entries = new HashMap<>();

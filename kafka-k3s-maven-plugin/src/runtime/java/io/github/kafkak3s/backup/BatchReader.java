@@ -16,7 +16,7 @@ import java.util.zip.CRC32C;
  * records. The layout is in the section "Record Batch" of Kafka's documentation.
  */
 final class BatchReader implements Closeable {
-  // Positions of the header fields.
+  // The byte offsets of the fields in a record batch header.
   private static final int LENGTH = 8;
   private static final int LEADER_EPOCH = 12;
   private static final int MAGIC = 16;
@@ -28,11 +28,14 @@ final class BatchReader implements Closeable {
   private static final int RECORD_COUNT = 57;
   private static final int HEADER_SIZE = 61;
 
-  // Bits of the attributes.
+  // Bit masks for the attributes field of a record batch header.
   private static final int TRANSACTIONAL = 0x10;
   private static final int CONTROL = 0x20;
 
-  /** The default of {@code socket.request.max.bytes}. A greater length is taken as damage. */
+  /**
+   * The largest accepted batch size, which is the default of {@code socket.request.max.bytes}. A
+   * batch that claims to be larger is treated as corrupt.
+   */
   private static final int MAX_BATCH_SIZE = 100 << 20;
 
   private final Path file;
@@ -108,7 +111,8 @@ final class BatchReader implements Closeable {
 
   /** Returns whether this control batch commits a transaction, as opposed to aborting it. */
   boolean isCommitMarker() {
-    // The record's key follows five varints, and consists of a version and the type.
+    // Skip the five varints before the control record's key. The key consists of a version and the
+    // marker type.
     int position = HEADER_SIZE;
     for (int varints = 0; varints < 5; position++) {
       if (batch.get(position) >= 0) {
@@ -127,7 +131,10 @@ final class BatchReader implements Closeable {
     batch.putInt(RECORD_COUNT, 0);
   }
 
-  /** Writes the current batch with leader epoch 0, and without producer and transaction. */
+  /**
+   * Writes the current batch with its leader epoch set to 0, and with its producer fields and
+   * transactional flag cleared.
+   */
   void writeWithoutProducer(OutputStream out) throws IOException {
     batch.putInt(LEADER_EPOCH, 0);
     batch.putShort(ATTRIBUTES, (short) (batch.getShort(ATTRIBUTES) & ~TRANSACTIONAL));

@@ -25,13 +25,18 @@ import org.apache.kafka.common.TopicPartitionInfo;
 import org.apache.kafka.common.config.ConfigResource;
 
 /**
- * Captures the partitions for which one broker is in sync, as hard links and a manifest.
+ * Captures the partitions that have an in-sync replica on one broker, by hard-linking their segment
+ * files and writing a manifest.
  *
- * <p>The order matters: group offsets, then end offsets, then files. No group is then ahead of an
- * end offset, and no end offset is ahead of the files.
+ * <p>It reads the consumer group offsets first, then the end offsets, and links the files last.
+ * This order guarantees that no group offset is beyond an end offset, and that the files contain
+ * every record up to the end offsets.
  */
 final class Capture {
-  /** The markers of a transaction reach its partitions shortly after the commit returns. */
+  /**
+   * How long to wait for transaction markers, which reach the partitions shortly after the
+   * producer's commit returns.
+   */
   private static final long MARKER_DELAY_MILLIS = 1_000;
 
   private final Admin admin;
@@ -47,7 +52,10 @@ final class Capture {
     this.disks = disks;
   }
 
-  /** Fills the link directory of each disk, and returns the manifest. */
+  /**
+   * Hard-links the segment files into the link directory of each disk, and returns the backup
+   * manifest.
+   */
   Manifest run() throws IOException, ExecutionException, InterruptedException {
     addTopics();
     Map<String, Map<TopicPartition, OffsetAndMetadata>> groups = groupOffsets();
@@ -55,7 +63,8 @@ final class Capture {
     Set<TopicPartition> partitions = inSyncPartitions();
     Map<TopicPartition, Long> starts = offsets(admin, partitions, OffsetSpec.earliest());
     Map<TopicPartition, Long> ends = offsets(admin, partitions, OffsetSpec.latest());
-    // A replica that is still in sync has every record below the end offsets.
+    // Check the ISR again: only a replica that is still in sync is sure to have every record below
+    // the end offsets.
     partitions.retainAll(inSyncPartitions());
     if (partitions.isEmpty() && !laggingPartitions.isEmpty()) {
       throw new IOException("The broker is not in sync for any of its partitions.");
@@ -99,7 +108,8 @@ final class Capture {
         tieredTopics.add(topic.name());
         continue;
       }
-      // A partition that is being reassigned has additional replicas.
+      // Use the smallest replica count, because a partition that is being reassigned temporarily
+      // has additional replicas.
       int replicas = topic.partitions().stream()
           .mapToInt(partition -> partition.replicas().size())
           .min()
@@ -165,7 +175,8 @@ final class Capture {
           bytes += Files.size(segment);
         }
         long first = BatchReader.baseOffsetOf(segments.get(0));
-        // Compaction may have dropped a record in favor of any newer one below the active segment.
+        // Extend the backup at least to the start of the active segment, because compaction may
+        // have replaced a record with a newer record anywhere before that segment.
         long active = BatchReader.baseOffsetOf(segments.get(segments.size() - 1));
         return topic.addPartition(
             partition.partition(),

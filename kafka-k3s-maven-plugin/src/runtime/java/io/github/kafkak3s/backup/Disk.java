@@ -8,8 +8,9 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
- * One volume of the broker. The work directory is on the volume, since hard links and renames
- * cannot cross file systems, but outside the log directory, where Kafka rejects other directories.
+ * One volume of the broker. The backup's work directory is on the same volume, because hard links
+ * and renames cannot cross file systems. The work directory is outside Kafka's log directory,
+ * because Kafka rejects unknown directories there.
  */
 final class Disk {
   /** The share of a volume that must stay free for the broker, which exits if its disk is full. */
@@ -52,7 +53,10 @@ final class Disk {
     return (int) PropertyTree.parse(meta).number("node.id");
   }
 
-  /** Returns the free bytes beyond the broker's reserve; negative if the reserve is in use. */
+  /**
+   * Returns the number of free bytes minus the space reserved for the broker. The result is
+   * negative if less than the reserved space is free.
+   */
   long spareBytes() {
     return spareBytes(volume.toFile().getUsableSpace(), volume.toFile().getTotalSpace());
   }

@@ -15,14 +15,20 @@ import org.apache.kafka.common.TopicPartition;
 
 /** Downloads and rebuilds the partitions of one topic, outside the broker's log directories. */
 final class Download {
-  /** Rebuilding needs room for a second copy of one segment; this is their default size. */
+  /**
+   * Kafka's default segment size. Rebuilding a partition needs free space for a second copy of one
+   * segment.
+   */
   private static final long SEGMENT_BYTES = 1L << 30;
 
   private final RestoredTopic topic;
   private final Map<TopicPartition, Disk> diskOf = new HashMap<>();
   private final List<RebuiltLog> logs = new ArrayList<>();
 
-  /** Assigns each partition to the disk with the most room, and fails if one does not fit. */
+  /**
+   * Assigns each partition to the disk with the most free space, and fails if a partition does not
+   * fit.
+   */
   Download(RestoredTopic topic, List<Disk> disks) throws BackupException {
     this.topic = topic;
     Map<Disk, Long> spare = new HashMap<>();

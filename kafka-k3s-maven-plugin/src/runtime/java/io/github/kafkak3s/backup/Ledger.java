@@ -79,7 +79,8 @@ final class Ledger {
 
   void write(Map<String, String> entries) throws ExecutionException, InterruptedException {
     Map<String, Object> config = settings.client();
-    // A duplicate is harmless, and waiting for a producer id is slow on a new cluster.
+    // Disable idempotence: a duplicate ledger entry is harmless, and waiting for a producer id is
+    // slow on a new cluster.
     config.put("enable.idempotence", "false");
     try (Producer<String, String> producer =
         new KafkaProducer<>(config, new StringSerializer(), new StringSerializer())) {

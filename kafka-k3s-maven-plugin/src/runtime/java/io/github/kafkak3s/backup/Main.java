@@ -19,13 +19,19 @@ import java.util.concurrent.TimeUnit;
 import org.apache.kafka.clients.admin.Admin;
 import org.apache.kafka.common.KafkaException;
 
-/** The entry point. It serializes runs on one broker, and cleans up however a run ends. */
+/**
+ * The entry point of the backup program. It uses a file lock to prevent concurrent runs on one
+ * broker, and removes temporary files whether a run succeeds or fails.
+ */
 public final class Main {
   private static final int SUCCESS = 0;
   private static final int RETRY = 1;
   private static final int NEEDS_USER = 2;
 
-  /** Shorter than the pod's termination grace period. */
+  /**
+   * The time allowed for cleanup on shutdown. It must be shorter than the pod's termination grace
+   * period.
+   */
   private static final int CLEANUP_SECONDS = 25;
 
   private final String command;
@@ -52,7 +58,7 @@ public final class Main {
    *     {@code <mount path>=<log directory>}
    */
   public static void main(String[] arguments) {
-    // Kafka's client logs each connection attempt there.
+    // Discard stderr, because the Kafka client logs every connection attempt to it.
     System.setErr(new PrintStream(OutputStream.nullOutputStream()));
     CountDownLatch finished = new CountDownLatch(1);
     interruptOnShutdown(Thread.currentThread(), finished);
@@ -108,7 +114,7 @@ public final class Main {
         report.succeeded("The " + command + " is complete.");
         return SUCCESS;
       } catch (IOException | ExecutionException | InterruptedException | KafkaException e) {
-        Thread.interrupted(); // A pending interrupt would abort the writing of the report.
+        Thread.interrupted(); // Clear the interrupt flag, which would abort writing the report.
         report.failed(describe(e));
         return e instanceof BackupException ? NEEDS_USER : RETRY;
       } finally {
@@ -118,8 +124,9 @@ public final class Main {
   }
 
   private void execute(Report report) throws IOException, ExecutionException, InterruptedException {
-    // This file outlives a killed container, but not its pod. The restarted container only removes
-    // the hard links: if it were killed again, they would stay until the next backup.
+    // This file detects a killed backup: it survives a container restart, but not the pod's
+    // deletion. The restarted container only removes the hard links and does not retry, because a
+    // second kill would leave the links in place until the next backup.
     Path attempt = Path.of(System.getProperty("java.io.tmpdir"), "kafka-k3s-" + command);
     if (isBackup && Files.exists(attempt)) {
       throw new BackupException("The backup was killed, most likely for lack of memory. Increase"
@@ -153,7 +160,7 @@ public final class Main {
     if (e instanceof ExecutionException || e instanceof KafkaException) {
       return "A request to Kafka failed: " + (e.getCause() == null ? e : e.getCause());
     }
-    // The message of a file system exception is often just a path.
+    // Include the class name of a file system exception, because its message is often just a path.
     return e instanceof FileSystemException ? e.toString() : String.valueOf(e.getMessage());
   }
 }

@@ -70,7 +70,10 @@ final class Manifest {
       this.tree = tree;
     }
 
-    /** Returns Kafka's topic id, which distinguishes a topic from an earlier one of its name. */
+    /**
+     * Returns Kafka's topic id, which distinguishes this topic from a deleted topic with the same
+     * name.
+     */
     String id() {
       return tree.text("id");
     }
@@ -112,7 +115,10 @@ final class Manifest {
       this.tree = tree;
     }
 
-    /** Returns the directory in the snapshot that has a subdirectory named by partition number. */
+    /**
+     * Returns the path in the snapshot of the directory that contains this partition's directory,
+     * which is named after the partition number.
+     */
     String parent() {
       return tree.text("parent");
     }

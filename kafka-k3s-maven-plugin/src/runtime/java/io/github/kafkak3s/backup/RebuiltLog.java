@@ -6,9 +6,10 @@ import java.nio.file.Path;
 import java.util.List;
 
 /**
- * A partition directory that is rebuilt from saved segments and depends on no cluster. It has the
- * committed records at their original offsets. Transaction markers and uncommitted records become
- * empty batches, since the transaction coordinator of the new topic knows nothing about them.
+ * A partition directory that is rebuilt from backed-up segments and can be loaded by any cluster.
+ * It has the committed records at their original offsets. Transaction markers and uncommitted
+ * records are replaced with empty batches, because their transactions are unknown to the
+ * transaction coordinator of the target cluster.
  */
 final class RebuiltLog {
   private long bytes;
@@ -48,9 +49,10 @@ final class RebuiltLog {
       }
       Files.delete(segment);
     }
-    // Kafka appends to this empty segment, and never to a rebuilt one.
+    // Create an empty active segment, so that Kafka never appends to a rebuilt segment.
     new SegmentWriter(target, endOffset).close();
-    // Format version 0, one entry: leader epoch 0 starts with the first segment.
+    // Write a leader epoch checkpoint file (format version 0) with a single entry: epoch 0 starts
+    // at the base offset of the first segment.
     long first = segments.isEmpty() ? 0 : BatchReader.baseOffsetOf(segments.get(0));
     Files.writeString(target.resolve("leader-epoch-checkpoint"), "0\n1\n0 " + first + "\n");
     return log;
@@ -64,7 +66,8 @@ final class RebuiltLog {
         if (transactions.track(batch)) {
           maxTimestamp = Math.max(maxTimestamp, batch.maxTimestamp());
         } else {
-          // A lookup by time would stop at an empty batch that is newer than all records before it.
+          // Give the emptied batch the highest timestamp seen so far. If it were newer than all
+          // earlier records, an offset lookup by timestamp would stop at it.
           batch.removeRecords(maxTimestamp);
         }
         writer.append(batch);
@@ -77,7 +80,10 @@ final class RebuiltLog {
     }
   }
 
-  /** Returns the age in milliseconds by which retention judges the oldest segment with records. */
+  /**
+   * Returns the age, in milliseconds, of the oldest segment that has records. Kafka compares this
+   * age with {@code retention.ms}.
+   */
   long firstSegmentAge(long nowMillis) {
     return firstSegmentTimestamp < 0 ? 0 : nowMillis - firstSegmentTimestamp;
   }

@@ -24,7 +24,8 @@ final class ReplicaAssignment {
     this.admin = admin;
     this.topic = topic;
     List<Integer> ring = alternateRacks(brokers);
-    // The name decides where a topic starts, so that small topics do not all share one leader.
+    // Choose the first broker from a hash of the topic name, so that small topics do not all get
+    // the same leader.
     int first = Math.floorMod(topic.name().hashCode(), ring.size());
     for (TopicPartition partition : topic.partitions()) {
       List<Integer> ids = new ArrayList<>();

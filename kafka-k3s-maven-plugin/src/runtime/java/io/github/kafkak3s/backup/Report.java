@@ -11,8 +11,9 @@ import java.util.List;
 import java.util.stream.Collectors;
 
 /**
- * The log of a run, and a file on the broker's volume from which {@code status} reads the outcome.
- * Finished pods are deleted soon, because they would block the deletion of the broker's PVC.
+ * Logs the progress of a backup or restore, and writes the outcome to a file on the broker's volume
+ * for the {@code status} goal to read. The file is needed because finished pods are deleted soon;
+ * they would otherwise block the deletion of the broker's PVC.
  */
 final class Report {
   private final Path file;

@@ -12,15 +12,21 @@ import java.util.concurrent.TimeUnit;
 
 /** Runs restic, which takes its password and the storage credentials from the environment. */
 final class Restic {
-  // Exit codes since restic 0.17.1.
+  // The exit codes that restic uses since version 0.17.1.
   private static final int NO_REPOSITORY = 10;
   private static final int LOCKED = 11;
   private static final int WRONG_PASSWORD = 12;
 
-  /** restic itself retries an unreachable repository for 15 minutes. */
+  /**
+   * The timeout for opening the repository. Without it, restic would retry an unreachable
+   * repository for 15 minutes.
+   */
   private static final Duration CONNECT_TIMEOUT = Duration.ofMinutes(1);
 
-  /** The Job's deadline limits the duration of all other commands. */
+  /**
+   * An effectively unlimited timeout for long-running restic commands, which are limited by the
+   * Job's deadline instead.
+   */
   private static final Duration NO_TIMEOUT = Duration.ofDays(365);
 
   private static final int ERROR_LINES = 3;
@@ -93,7 +99,8 @@ final class Restic {
     if (result.exitCode != LOCKED) {
       return result.requireSuccess();
     }
-    // This removes only stale locks, which a killed restic leaves behind.
+    // "restic unlock" removes only stale locks, such as those left behind by a killed restic
+    // process.
     run(List.of("unlock"));
     List<String> waiting = new ArrayList<>(arguments);
     waiting.add("--retry-lock=30m");
@@ -134,7 +141,10 @@ final class Restic {
     }
   }
 
-  /** Gives restic time to remove its lock from the repository. */
+  /**
+   * Stops the restic process gracefully, so that it has time to remove its lock from the
+   * repository, and kills it after five seconds.
+   */
   private static void stop(Process process) throws InterruptedException {
     process.destroy();
     if (!process.waitFor(5, TimeUnit.SECONDS)) {

@@ -19,11 +19,13 @@ import org.apache.kafka.common.errors.RetriableException;
 import org.apache.kafka.common.errors.UnknownMemberIdException;
 
 /**
- * Restores topics into a running cluster, one at a time, through the disks of one broker. The
- * ledger records each step, so an interrupted run resumes and a repeated run changes nothing.
+ * Restores topics into a running cluster, one at a time, by writing their files to the disks of one
+ * broker. Each step is recorded in the {@link Ledger} topic, so an interrupted restore resumes and
+ * a repeated restore changes nothing.
  */
 final class Restore {
-  // The values of a topic in the ledger, in order.
+  // The states that the ledger records for a topic during a restore, in the order in which they
+  // occur.
   private static final String CREATING = "creating";
   private static final String REPLICATING = "replicating";
   private static final String DONE = "done";
@@ -95,7 +97,8 @@ final class Restore {
   private RestorePlan plan() throws IOException, InterruptedException {
     Instant before = settings.restoreBefore();
     if (before.isAfter(Instant.now())) {
-      // A later attempt could select other snapshots, even those of the empty cluster.
+      // Reject a future time, because a retry could then select newer snapshots, even snapshots of
+      // the empty cluster.
       throw new BackupException(
           "restore.before is in the future: " + before + ". Set it to a past time, in UTC.");
     }
@@ -106,7 +109,10 @@ final class Restore {
     return new RestorePlan(restic.snapshots(), settings.clusterTag(), before, restic::manifest);
   }
 
-  /** Returns false, and adds to the blocking groups, if consumers of the topic are running. */
+  /**
+   * Restores a topic and returns true. If consumers of the topic are running, adds their groups to
+   * {@code blockingGroups} and returns false instead.
+   */
   private boolean restoreUnlessBlocked(RestoredTopic topic, Set<String> blockingGroups)
       throws IOException, ExecutionException, InterruptedException {
     String key = ledger.restoreKey() + "/" + topic.name();
@@ -144,7 +150,10 @@ final class Restore {
     return true;
   }
 
-  /** A restore of all topics skips those that were never lost. Any other topic is in the way. */
+  /**
+   * Fails unless an existing topic can be skipped. A topic is skipped only if all topics are being
+   * restored and it has the same id as in the backup, which means that it was never lost.
+   */
   private void requireOriginal(TopicListing existing, RestoredTopic topic) throws BackupException {
     if (!settings.topicsToRestore().isEmpty()
         || !existing.topicId().toString().equals(topic.saved().id())) {
@@ -187,7 +196,10 @@ final class Restore {
     adoption.createTopic(download);
   }
 
-  /** Other brokers reject requests about a new topic until its metadata has reached them. */
+  /**
+   * Runs a step and retries it on retriable errors, because other brokers reject requests about a
+   * new topic until they have received its metadata.
+   */
   private static void retrying(Step step) throws ExecutionException, InterruptedException {
     for (int attempt = 1; ; attempt++) {
       try {
@@ -216,7 +228,7 @@ final class Restore {
           if (!(e.getCause() instanceof UnknownMemberIdException)) {
             throw e;
           }
-          // A consumer has started since the last check.
+          // The commit was rejected because a consumer has joined the group since the last check.
           waitForConsumers(Set.of(topic.name()), Set.of(group.getKey()));
         }
       }
@@ -241,7 +253,10 @@ final class Restore {
     }
   }
 
-  /** A running consumer would keep its own position, which may be beyond the end of the backup. */
+  /**
+   * Returns the topic's consumer groups that have active members. A running consumer would keep its
+   * current position, which may be beyond the end of the backup.
+   */
   private Set<String> runningGroups(RestoredTopic topic)
       throws ExecutionException, InterruptedException {
     Set<String> running = new TreeSet<>();

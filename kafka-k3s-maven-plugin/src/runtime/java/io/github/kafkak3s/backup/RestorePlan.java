@@ -12,7 +12,10 @@ import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.stream.Collectors;
 
-/** Selects, for each partition, the newest snapshot before the point in time that contains it. */
+/**
+ * Selects the snapshot to restore each partition from: the newest snapshot that contains the
+ * partition and was taken before the requested time.
+ */
 final class RestorePlan {
   /** Loads the manifest of a snapshot. */
   interface ManifestSource {
@@ -73,14 +76,17 @@ final class RestorePlan {
             + " before it was deleted."));
   }
 
-  /** Returns the sources by partition number. A partition that no snapshot has is left out. */
+  /**
+   * Returns the snapshot to restore each partition from, keyed by partition number. Partitions that
+   * are in no snapshot are omitted.
+   */
   Map<Integer, Source> sources(String name) throws IOException, InterruptedException {
     Manifest.Topic newest = topic(name);
     Map<Integer, Source> sources = new TreeMap<>();
     for (Snapshot snapshot : candidates) {
       Optional<Manifest.Topic> topic = manifest(snapshot).topic(name);
       if (topic.isEmpty() || !topic.get().id().equals(newest.id())) {
-        break; // This snapshot is older than the topic.
+        break; // The topic was created after this snapshot.
       }
       for (int number = 0; number < newest.partitionCount(); number++) {
         Optional<Manifest.Partition> partition = topic.get().partition(number);

@@ -12,7 +12,10 @@ import java.util.stream.IntStream;
 import org.apache.kafka.clients.consumer.OffsetAndMetadata;
 import org.apache.kafka.common.TopicPartition;
 
-/** A topic as the restore will create it: from the backup, with the settings of kafka.yaml. */
+/**
+ * Describes the topic that a restore will create, combining the backed-up topic with the settings
+ * in kafka.yaml.
+ */
 final class RestoredTopic {
   private final String name;
   private final boolean isRenamed;
@@ -37,7 +40,10 @@ final class RestoredTopic {
     return saved;
   }
 
-  /** Returns the sources by partition number. A partition without a backup has none. */
+  /**
+   * Returns the snapshot to restore each partition from, keyed by partition number. Partitions
+   * without a backup are omitted.
+   */
   Map<Integer, RestorePlan.Source> sources() {
     return sources;
   }
@@ -48,7 +54,10 @@ final class RestoredTopic {
         .collect(Collectors.toList());
   }
 
-  /** Returns the declared config, which the provisioner would apply anyway, or the saved one. */
+  /**
+   * Returns the topic config declared in kafka.yaml, which the provisioner would apply anyway. If
+   * the topic is not declared, returns the config from the backup.
+   */
   Map<String, String> config() {
     return settings.declaredConfig(name).orElseGet(saved::config);
   }
@@ -74,7 +83,10 @@ final class RestoredTopic {
     return source == null ? 0 : source.partition.bytes();
   }
 
-  /** Returns the offsets to commit, by consumer group. A copy under another name gets none. */
+  /**
+   * Returns the offsets to commit, by consumer group. The result is empty if the topic is restored
+   * under a different name.
+   */
   Map<String, Map<TopicPartition, OffsetAndMetadata>> groupOffsets() {
     Map<String, Map<TopicPartition, OffsetAndMetadata>> groups = new TreeMap<>();
     if (!isRenamed) {

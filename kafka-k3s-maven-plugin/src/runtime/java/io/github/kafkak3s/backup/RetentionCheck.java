@@ -43,7 +43,8 @@ final class RetentionCheck {
     }
     String limit = config.get("retention.bytes").value();
     long bytes = Long.parseLong(limit);
-    // With an unchanged limit, the original topic was about to lose the same segments.
+    // Only check retention.bytes if it has changed since the backup. With the same limit, Kafka was
+    // about to delete the same segments from the original topic.
     if (bytes >= 0
         && !limit.equals(savedConfig.get("retention.bytes"))
         && logs.stream().anyMatch(log -> log.bytesAfterFirstSegment() >= bytes)) {

@@ -16,7 +16,10 @@ final class SegmentLinks {
 
   private SegmentLinks() {}
 
-  /** Links a consistent set of segments: it retries if Kafka adds or replaces one meanwhile. */
+  /**
+   * Hard-links a consistent set of segment files, retrying if Kafka adds or replaces a segment in
+   * the meantime.
+   */
   static void create(Path partition, Path links) throws IOException, InterruptedException {
     for (int attempt = 0; attempt < MAX_ATTEMPTS; attempt++) {
       Files.createDirectories(links);
@@ -32,7 +35,8 @@ final class SegmentLinks {
   private static boolean tryCreate(Path partition, Path links) throws IOException {
     try {
       Map<String, Object> before = inodesByName(partition);
-      // While a .swap file exists, compaction may have removed the segments that it replaces.
+      // Retry if a .swap file exists, because compaction may already have removed the segments that
+      // the .swap file replaces.
       if (before.isEmpty() || before.keySet().stream().anyMatch(name -> name.endsWith(".swap"))) {
         return false;
       }

@@ -78,7 +78,8 @@ final class SegmentWriter implements Closeable {
 
   @Override
   public void close() throws IOException {
-    // Retention takes the age of a segment from the last entry of its time index.
+    // Write a final time index entry, because Kafka's retention reads the age of a segment from the
+    // last entry.
     indexMaxTimestamp();
     log.flush();
     offsetIndex.flush();

@@ -9,7 +9,10 @@ import java.util.HashMap;
 import java.util.Map;
 import java.util.Optional;
 
-/** The fields {@code backup} and {@code restore} of kafka.yaml, as the bundle passes them. */
+/**
+ * The {@code backup} and {@code restore} settings from kafka.yaml, read from the properties files
+ * that the generated manifests provide.
+ */
 final class Settings {
   private final PropertyTree tree;
   private final Map<String, String> client;
@@ -44,7 +47,7 @@ final class Settings {
     return tree.text("cluster");
   }
 
-  /** Returns the pod of the only broker whose backup may create the repository. */
+  /** Returns the pod name of the only broker that is allowed to create the restic repository. */
   String firstBroker() {
     return tree.text("firstBroker");
   }
@@ -78,7 +81,10 @@ final class Settings {
     return Boolean.parseBoolean(tree.text("restore/allowPartial"));
   }
 
-  /** Returns the new name of each topic to restore, by its name in the backup; empty for all. */
+  /**
+   * Returns a map from each topic's name in the backup to the name to restore it under. An empty
+   * map means that all topics are restored.
+   */
   Map<String, String> topicsToRestore() {
     return tree.child("restore/topic").toMap();
   }

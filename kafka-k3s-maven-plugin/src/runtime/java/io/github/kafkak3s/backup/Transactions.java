@@ -5,8 +5,9 @@ import java.util.HashMap;
 import java.util.Map;
 
 /**
- * The outcomes of the transactions in one partition. Transactions are numbered in the order of
- * their first batch, so a second pass over the same batches needs only one bit for each.
+ * Records which transactions in one partition were committed, using two passes over the batches.
+ * Transactions are numbered in the order of their first batch, so one bit per transaction is enough
+ * for the second pass to look up the outcome.
  */
 final class Transactions {
   private final BitSet committed = new BitSet();

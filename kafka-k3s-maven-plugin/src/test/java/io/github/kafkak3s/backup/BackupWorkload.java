@@ -29,13 +29,16 @@ import org.apache.kafka.common.serialization.StringSerializer;
  * {@link RestoreAudit}. It is a single class file, so that a ConfigMap can carry it into a pod.
  */
 public final class BackupWorkload {
-  /** Written without transactions, and compressed. */
+  /** The topic that is written with compression and without transactions. */
   public static final String PLAIN = "orders";
 
-  /** Written in transactions, of which every third is aborted. One stays open. */
+  /**
+   * The topic that is written in transactions. Every third transaction is aborted, and one
+   * transaction is left open.
+   */
   public static final String TRANSACTIONAL = "payments";
 
-  /** Written with few keys. */
+  /** The compacted topic, which is written with only a few distinct keys. */
   public static final String COMPACTED = "customers";
 
   public static final List<String> TOPICS = List.of(PLAIN, TRANSACTIONAL, COMPACTED);
@@ -140,7 +143,10 @@ public final class BackupWorkload {
     positions.forEach(BackupWorkload::printPosition);
   }
 
-  /** Reads uncommitted records too: a restored topic must have none. */
+  /**
+   * Reads the topics to their end and prints each record. Uncommitted records are read too, so that
+   * the test can check that a restored topic has none.
+   */
   private void read(List<String> topics) {
     try (Consumer<String, String> consumer = consumer()) {
       List<TopicPartition> partitions = new ArrayList<>();

@@ -12,13 +12,14 @@ import java.util.stream.Collectors;
 /**
  * Compares the output of {@link BackupWorkload} before a backup and after a restore.
  *
- * @param acknowledged the records that were acknowledged before the backup started
- * @param equal those that were read at the same offset, with the same key and value
- * @param superseded those that compaction has replaced by a newer record of their key
- * @param aborted the records of aborted and open transactions before the backup
- * @param abortedVisible the records of aborted and open transactions that were read
- * @param positions the partitions in which the group had committed an offset
- * @param equalPositions those in which the restored offset and its metadata are equal
+ * @param acknowledged the number of records that were acknowledged before the backup started
+ * @param equal the number of acknowledged records read back with the same offset, key and value
+ * @param superseded the number of acknowledged records that compaction replaced with a newer record
+ * @param aborted the number of records in aborted and open transactions before the backup
+ * @param abortedVisible the number of records from aborted and open transactions that were read
+ * back
+ * @param positions the number of partitions in which the group had committed an offset
+ * @param equalPositions the number of partitions whose committed offset and metadata were restored
  */
 public record RestoreAudit(
     long acknowledged,
@@ -31,7 +32,7 @@ public record RestoreAudit(
 
   /** Audits some topics, given the writer's output before the backup and the reader's output. */
   public static RestoreAudit of(String written, String read, List<String> topics) {
-    // The writer may have been in the middle of its last line.
+    // Drop an incomplete last line, because the writer may have been in the middle of printing it.
     String complete = written.substring(0, written.lastIndexOf('\n') + 1);
     Set<List<String>> acknowledged = lines(complete, "acked", topics);
     Set<List<String>> records = lines(read, "read", topics);

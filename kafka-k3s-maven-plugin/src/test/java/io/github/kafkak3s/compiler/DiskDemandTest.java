@@ -14,7 +14,10 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/** Tests the retention limits of declared topics against three 10Gi volumes. */
+/**
+ * Tests the check that compares the retention limits of declared topics with the available disk
+ * space, using three 10Gi volumes.
+ */
 class DiskDemandTest {
   @TempDir
   Path directory;

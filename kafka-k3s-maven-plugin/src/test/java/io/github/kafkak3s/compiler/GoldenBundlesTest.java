@@ -41,7 +41,8 @@ class GoldenBundlesTest {
   }
 
   /**
-   * Compiles a case. Jars are abbreviated, because the digest next to each identifies its bytes.
+   * Compiles a test case and replaces the Base64 content of each jar with a placeholder. The digest
+   * next to each jar still identifies its bytes.
    */
   private static SortedMap<String, String> texts(Path directory) {
     SortedMap<String, String> texts = GoldenBundles.texts(GoldenBundles.compile(directory));

@@ -37,7 +37,10 @@ class PatchedVariablesTest {
     assertEquals(List.of(), findings.sorted());
   }
 
-  /** A duplicated agent option would start two agents on the same port. */
+  /**
+   * Tests that a JVM option is not passed twice, because a duplicated agent option would start two
+   * agents on the same port.
+   */
   @Test
   void doesNotDuplicateOptionAlreadyInJvmOptions() throws IOException {
     assertFalse(

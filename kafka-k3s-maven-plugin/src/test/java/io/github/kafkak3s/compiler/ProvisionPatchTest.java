@@ -83,7 +83,8 @@ class ProvisionPatchTest {
     assertTrue(deployment.contains("key: dedicated"), deployment);
     assertTrue(deployment.contains("memory: 512Mi"), deployment);
     assertTrue(deployment.contains("team: shop"), deployment);
-    // Without the checksum a changed topic would not be applied.
+    // The pod template needs the config checksum, because otherwise a topic change would not be
+    // applied.
     assertTrue(deployment.contains("config-sha256"), deployment);
     assertEquals(List.of(), findings.sorted());
   }

@@ -38,7 +38,10 @@ final class ReleasedProvisioners {
     return files;
   }
 
-  /** Returns the {@code binaryData} section with the released {@code node.jar} of a level. */
+  /**
+   * Returns the {@code binaryData} section of a ConfigMap, containing the {@code node.jar} that was
+   * released with the given defaults version.
+   */
   static String nodeJar(Level level) throws IOException {
     return switch (level) {
       case READINESS_AGENT -> "binaryData:\n  node.jar: " + jar("drill", "kafka") + "\n";

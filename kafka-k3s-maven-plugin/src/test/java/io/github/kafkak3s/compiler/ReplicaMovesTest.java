@@ -16,7 +16,10 @@ import java.util.Optional;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Follows the lines that make the provisioner move replicas through a series of commits. */
+/**
+ * Tests how the replica move instructions in the provisioner's state file change over a series of
+ * commits to kafka.yaml.
+ */
 class ReplicaMovesTest {
   private static final String STATE = "kafka-provision-configmap.yaml";
   private static final String KAFKA_YAML = """
@@ -94,7 +97,10 @@ class ReplicaMovesTest {
         .formatted(replicas);
   }
 
-  /** Generates twice, as {@code check} would, and returns the lines about moves. */
+  /**
+   * Generates the bundle twice and asserts that the second run changes nothing, as the {@code
+   * check} goal would. Returns the replica move lines of the provisioner's state file.
+   */
   private List<String> commit(String ending) throws IOException {
     Files.writeString(project.resolve("kafka.yaml"), KAFKA_YAML + ending);
     files = generate();

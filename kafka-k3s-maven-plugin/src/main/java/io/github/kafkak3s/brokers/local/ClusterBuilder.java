@@ -29,10 +29,7 @@ record ClusterBuilder(
     Network network,
     TestCredentials credentials,
     LocalChanges changes) {
-  /**
-   * Measured memory of a broker beyond its heap, in MiB. The next two constants cover a controller
-   * and the rehearsal client.
-   */
+  /** The measured memory that a broker uses in addition to its heap, in MiB. */
   private static final int BROKER_OVERHEAD_MIB = 34;
 
   private static final int CONTROLLER_OVERHEAD_MIB = 2;

@@ -15,9 +15,9 @@ import java.util.concurrent.TimeUnit;
  * @param command the format command line; empty if the pod never formats its disks
  * @param environment the environment variables for the command
  * @param isOnlyForEmptyDisks whether the command runs only when a disk is unformatted
- * @param guard the message to log if the script's policy forbids formatting an empty disk
+ * @param guard the message to log if the pod's format script forbids formatting an empty disk
  * @param program the command line of the program that waits until formatting an empty disk is safe;
- *     empty if the script does not use it
+ * empty if the format script does not use that program
  * @param reads the input files that determine how the command treats a formatted disk
  */
 record FormatStep(

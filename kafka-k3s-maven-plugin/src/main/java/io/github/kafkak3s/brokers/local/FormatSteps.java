@@ -61,7 +61,8 @@ record FormatSteps(
    * Returns the command line of the empty-disk check that generated bundles run, or an empty list.
    */
   private List<String> program(KafkaNode node, Path file) {
-    // The check can only distinguish controllers if each has its own address.
+    // The empty-disk check can only tell the controllers apart if each controller has its own
+    // address.
     boolean canAsk = settings.hasOwnAddresses() && !settings.fold();
     String policy = file.resolveSibling("format.policy").toString();
     return canAsk && node.format().guard() == FormatCommand.Guard.CONTROLLERS
@@ -109,7 +110,8 @@ record FormatSteps(
           i = end - 1;
         }
         case "--standalone", "-s", "--no-initial-controllers", "-N" -> {
-          // These flags are not valid with a static quorum.
+          // Drop these dynamic quorum flags if the local cluster uses a static quorum, because they
+          // are not valid with it.
           if (!settings.fold() && !DynamicQuorum.has(node)) {
             words.add(word);
           }

@@ -59,7 +59,8 @@ record JavaCommand(String program, Path classPath, Path scratch, ClassArchive ar
     // systems truncate long command lines, and the run directory must stay visible.
     line.add("-Djdk.net.hosts.file=" + hosts);
     line.add("-Djava.io.tmpdir=" + scratch);
-    // Match the container images. SCRAM authentication fails in locales with non-ASCII digits.
+    // Use English, like the container images, because SCRAM authentication fails in locales with
+    // non-ASCII digits.
     line.add("-Duser.language=en");
     line.addAll(LOW_FOOTPRINT_OPTIONS);
     line.addAll(archive.options());

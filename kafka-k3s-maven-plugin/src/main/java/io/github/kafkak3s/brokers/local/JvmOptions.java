@@ -131,7 +131,8 @@ record JvmOptions(
     if (!matcher.matches()) {
       return Optional.empty();
     }
-    // The exponent of 1024; 0 for plain bytes, which have no suffix.
+    // Convert the size suffix (k, m, g or t) to a power of 1024. A size without a suffix is in
+    // bytes and gets exponent 0.
     int unit = " kmgt".indexOf(matcher.group(2).toLowerCase(Locale.ROOT));
     double bytes = Long.parseLong(matcher.group(1)) * Math.pow(1024, unit);
     return Optional.of((int) Math.min(Integer.MAX_VALUE, Math.max(1, bytes / MIB)));

@@ -289,7 +289,7 @@ public final class LocalCluster implements AutoCloseable {
     try {
       Runtime.getRuntime().removeShutdownHook(shutdownHook);
     } catch (IllegalStateException e) {
-      // The JVM is shutting down.
+      // The hook cannot be removed while the JVM is shutting down, which is harmless.
     }
   }
 
@@ -298,7 +298,8 @@ public final class LocalCluster implements AutoCloseable {
       try {
         pod.loseDisks();
       } catch (LocalException | IllegalStateException e) {
-        // The next run deletes the disks and kills any remaining process.
+        // Ignore the failure, because the next run deletes the disks and kills any remaining
+        // process.
       }
     }
     try {
@@ -309,7 +310,7 @@ public final class LocalCluster implements AutoCloseable {
         }
       }
     } catch (IOException e) {
-      // The next run deletes the remaining files.
+      // Ignore the failure, because the next run deletes the remaining files.
     }
     credentials.close();
   }

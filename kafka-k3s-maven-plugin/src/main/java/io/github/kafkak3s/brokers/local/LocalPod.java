@@ -148,7 +148,8 @@ public final class LocalPod implements PodHandle {
     } catch (IOException e) {
       return State.STARTING;
     }
-    // The kubelet waits for the startup probe before it runs the other probes.
+    // Check readiness only after the port is open, just as the kubelet waits for the startup probe
+    // before it runs the other probes.
     return readinessFailure().isEmpty() ? State.READY : State.STARTING;
   }
 

@@ -81,7 +81,8 @@ final class LoopbackNetwork implements Network {
           ? address
           : localhost.apply(host);
       pod.replace("listeners", withHosts(pod.listenersText(), "://", bound), WHY);
-      // Rewrite loopback hosts, or all pods would share 127.0.0.1.
+      // Rewrite loopback hosts to "localhost", which resolves differently in each pod. Otherwise
+      // all pods would share 127.0.0.1.
       replaceHosts(pod, "advertised.listeners", "://", localhost);
       replaceHosts(pod, "controller.quorum.voters", "@", localhost);
       replaceHosts(pod, "controller.quorum.bootstrap.servers", "", localhost);

@@ -29,9 +29,10 @@ final class ParallelStart {
   /**
    * Starts pods in reverse order, one per CPU at a time.
    *
-   * <p>The last pods start first so that one of them tends to lead the quorum. A rolling update
-   * replaces them first, and the quorum leader rejoins faster than other Kafka nodes because its
-   * successor has no broker session for it that must expire.
+   * <p>The last pods start first so that one of them tends to become the quorum leader. A rolling
+   * update replaces the last pods first, and a restarted quorum leader rejoins faster than other
+   * Kafka nodes, because the new leader does not have to wait for the old leader's broker session
+   * to expire.
    *
    * @return the format step's error for each pod, in pod order
    */

@@ -41,8 +41,8 @@ final class PodVariables {
         entry.literal().flatMap(this::expanded).ifPresent(text -> values.put(entry.name(), text));
       }
     }
-    // Values from startup analysis take precedence, because scripts and the command line also set
-    // variables.
+    // Values found by analyzing the container's start command take precedence, because scripts and
+    // the command line also set variables.
     for (Variable variable : node.environment().all()) {
       variable.value().ifPresent(value -> values.put(variable.name(), value));
     }

@@ -23,16 +23,17 @@ public final class Provisioner {
   private static final String STATE = "cluster.state";
   private static final String HEAP = "64m";
 
-  /** Settings that are capped at the number of brokers. */
+  /**
+   * Matches the replication settings in the provisioner's state file, which are capped at the
+   * number of local brokers.
+   */
   private static final Pattern REPLICAS =
       Pattern.compile("(?<= )(replicas|min\\.insync\\.replicas)=([0-9]{1,4})(?=\\s)");
 
   private static final Pattern NODE_CHANGE =
       Pattern.compile("(?m)^(controller|added|drain|removed) .*\n");
 
-  /**
-   * Matches a declared user in the state file. The next pattern matches the authentication method.
-   */
+  /** Matches the line that declares a user in the provisioner's state file. */
   private static final Pattern USER = Pattern.compile("(?m)^user (\\S+)(?! absent)(?=\\s|$)");
 
   private static final Pattern LOGIN = Pattern.compile("(?m)^login (\\S+)");
@@ -84,8 +85,9 @@ public final class Provisioner {
   }
 
   /**
-   * Adapts the declared state for local use. Replication is capped at the number of brokers, and
-   * changes of nodes are dropped because a local cluster starts with its final nodes.
+   * Adapts the provisioner's state file to a local cluster. Replication settings are capped at the
+   * number of brokers. Lines that add, drain or remove Kafka nodes are dropped, because a local
+   * cluster starts with its final set of nodes.
    */
   static String forBrokers(String state, int brokers) {
     return REPLICAS

@@ -48,7 +48,10 @@ public final class RunDirectory implements AutoCloseable {
 
   private final Object key;
   private boolean isClosed;
-  /** Never reset, because another file may reuse the marker's file key after it is closed. */
+  /**
+   * Whether this run has lost ownership of the directory. The flag is never reset, because another
+   * file may reuse the marker's file key after the marker is closed.
+   */
   private volatile boolean isLost;
 
   private RunDirectory(Path path, RandomAccessFile mark, Object key) {
@@ -68,7 +71,8 @@ public final class RunDirectory implements AutoCloseable {
     try {
       Files.createDirectories(path);
       Path file = path.resolve(MARK);
-      // Check in this order, because another run may be creating its marker concurrently.
+      // Check for files before checking for the marker, because another run may be creating its
+      // marker concurrently.
       if (!isEmpty(path) && !Files.isRegularFile(file, LinkOption.NOFOLLOW_LINKS)) {
         throw new LocalException(
             "The directory " + path + " contains files, but no marker file of this plugin (" + MARK
@@ -152,7 +156,8 @@ public final class RunDirectory implements AutoCloseable {
     for (Path entry : entries) {
       if (Files.isRegularFile(entry.resolve(MARK), LinkOption.NOFOLLOW_LINKS)
           && !Files.isSymbolicLink(entry)) {
-        // A subdirectory of a multi-cluster run. Claim it first in case it is still in use.
+        // This entry is a subdirectory of a multi-cluster run. Claim it before deleting it, which
+        // fails if it is still in use.
         claim(entry).close();
       }
       delete(entry);
@@ -201,7 +206,7 @@ public final class RunDirectory implements AutoCloseable {
         delete(path);
       }
     } catch (IOException e) {
-      // The next run reports the leftover files.
+      // Ignore the failure, because the next run reports the leftover files.
     }
   }
 
@@ -230,7 +235,8 @@ public final class RunDirectory implements AutoCloseable {
       append(CLOSED);
       mark.close();
     } catch (IOException e) {
-      // The lock is released when this process exits, and the marker identifies the process.
+      // Ignore the failure: the lock is released when this process exits, and the marker file
+      // identifies the process.
     }
   }
 

@@ -13,15 +13,16 @@ import java.util.Optional;
  * The rehearsal step that destroys one more disk than the cluster tolerates and counts the lost
  * records. All records are read before and after each scenario.
  *
- * <p>First, if the smallest such failure is the loss of all replicas of a partition, those brokers
- * lose their disks together.
+ * <p>The first scenario runs only if the smallest failure that loses data is the loss of all
+ * replicas of a partition. The brokers with those replicas lose their disks together.
  *
- * <p>Then all voters stop, and a majority restarts first with empty volumes. If these voters are
- * reformatted, they elect a leader with an empty log and the other nodes discard their data. A
- * guarded format step prevents this, and the cluster recovers when the volumes are reattached.
+ * <p>In the second scenario, all quorum voters stop, and a majority of them restarts first with
+ * empty volumes. If these voters are reformatted, they elect a leader with an empty log and the
+ * other nodes discard their data. A format step that refuses to format empty disks prevents this,
+ * and the cluster recovers when the volumes are reattached.
  */
 final class DiskLoss implements StepActions {
-  /** How long the empty voters run before the other pods start, in ms. */
+  /** How long the voters with empty disks run before the other pods start, in ms. */
   private static final long HEAD_START = 5_000;
 
   private final RehearsalContext context;
@@ -49,7 +50,10 @@ final class DiskLoss implements StepActions {
     return new Result(isWell, String.join("; ", summaries), details);
   }
 
-  /** Returns the brokers of a partition whose replicas form a smallest failure that loses data. */
+  /**
+   * Returns the brokers that hold all replicas of one partition, if losing their disks is a
+   * smallest failure that loses data. Otherwise returns an empty list.
+   */
   private List<String> smallestReplicaSet() {
     Optional<Integer> size =
         model.smallestLoss().filter(each -> !each.cause().isQuorum()).map(MinimalFailure::size);
@@ -152,8 +156,8 @@ final class DiskLoss implements StepActions {
   }
 
   /**
-   * Predicts whether records survive. If the pods refused to format, no disk is ultimately lost, so
-   * only an empty quorum could cause data loss.
+   * Predicts whether all records survive. If the pods refused to format their empty disks, the
+   * original disks are reattached, so data could only be lost if the empty voters formed a quorum.
    */
   private Optional<Boolean> expected(List<String> empty, boolean isRefused) {
     Optional<MinimalFailure> smallest = model.smallestLoss();

@@ -18,9 +18,10 @@ import java.util.Optional;
 import java.util.Set;
 
 /**
- * Predicts from the availability model whether each promise holds during a failure. The model
- * covers every replica placement, so a failure smaller than its minimal failure breaks nothing. For
- * larger failures, the prediction uses the actual placement.
+ * Uses the availability model to predict whether each promise (writes, reads, control or
+ * durability) holds during a failure. The model covers every replica placement, so a failure of
+ * fewer pods than the model's minimal failure never breaks a promise. For larger failures, the
+ * prediction uses the actual replica placement.
  */
 final class Expectation {
   private final Optional<Proof> proof;
@@ -44,7 +45,8 @@ final class Expectation {
   }
 
   /**
-   * Returns the smallest node or zone failure, depending on the guarantee, that breaks its promise.
+   * Returns the smallest failure that breaks a guarantee's promise. The failure is counted in
+   * Kubernetes nodes or in zones, depending on the guarantee.
    */
   Optional<MinimalFailure> smallest(Guarantee guarantee) {
     return smallest(
@@ -144,7 +146,9 @@ final class Expectation {
     if (replicas.values().stream().anyMatch(each -> lost.containsAll(each.all()))) {
       return Optional.of(false);
     }
-    // The model only shows that empty voters get formatted if that is the minimal failure.
+    // If a majority of voters loses its disks, predict data loss only if the model's minimal
+    // failure is the loss of the quorum. Otherwise the model does not show whether the empty disks
+    // get formatted.
     boolean isQuorumLost = lost.stream().filter(voters::contains).count() > voters.size() / 2;
     return isQuorumLost
         ? smallest.filter(each -> each.cause().isQuorum()).map(each -> false)

@@ -16,9 +16,10 @@ import java.util.Set;
 import java.util.TreeSet;
 
 /**
- * Chooses the sets of pods to kill together. For each promise, it picks a set of the largest
- * tolerated size and the smallest set that breaks the promise. It adds the pods affected by each
- * guarantee's failures and the pods that lose their disks together.
+ * Chooses the sets of pods that a rehearsal kills together. For each promise (writes, reads or
+ * control), it picks a largest set that the cluster tolerates and a smallest set that breaks the
+ * promise. It also adds the pods affected by the failures in each declared guarantee, and the pods
+ * that lose their disks together.
  */
 final class FailureSets {
   private final RehearsalContext context;
@@ -47,7 +48,8 @@ final class FailureSets {
     guarantees.stream()
         .filter(each -> each.promise() != Promise.DURABILITY)
         .forEach(each -> found.keep(model.podsToKill(each)));
-    // Skip a disk set if another set already takes those pods down.
+    // Skip a set of pods that should lose their disks if another set already kills all of those
+    // pods.
     disks.stream()
         .filter(set -> found.sets.stream().noneMatch(each -> each.containsAll(set)))
         .forEach(found::keep);
@@ -102,7 +104,10 @@ final class FailureSets {
     return pods;
   }
 
-  /** Picks enough replicas of a partition that matches the cause to break the promise. */
+  /**
+   * Returns enough replicas of one partition to break the promise. The partition is the first whose
+   * replication settings match the given cause.
+   */
   private Optional<List<String>> ofReplicas(Promise promise, Cause cause) {
     int lost = promise == Promise.READS ? cause.replicas() : cause.replicas() - cause.minIsr() + 1;
     return context.recorder().replicas().entrySet().stream()

@@ -15,10 +15,16 @@ record Guarantees(List<Guarantee> written) {
   /** The implicit guarantee that every cluster applies its topic replication settings. */
   static final String TOPICS = "topics get the configured replicas and min.insync.replicas";
 
-  /** Acknowledged records survive as many lost disks as the model allows. */
+  /**
+   * The implicit guarantee that acknowledged records survive as many lost disks as the availability
+   * model tolerates.
+   */
   static final String NOTHING_LOST = "acknowledged records survive as long as enough disks do";
 
-  /** Existing replicas are not truncated to the empty log of another node. */
+  /**
+   * The implicit guarantee that existing replicas are not truncated to match the empty log of
+   * another node.
+   */
   static final String NOTHING_ERASED = "empty disks do not erase the data of other nodes";
 
   /**

@@ -11,10 +11,11 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * Plans and performs disk losses while pods are down. It destroys as many disks as the model
- * tolerates, among the replicas of a partition and among the voters, plus the disks covered by each
- * durability guarantee. It never empties enough voters to elect a leader. The outcome is known
- * after the final read of all records.
+ * Simulates disk losses while pods are down during a rehearsal. It empties as many disks as the
+ * availability model tolerates, once among the replicas of a partition and once among the quorum
+ * voters. It also empties the disks covered by each durability guarantee. It never empties enough
+ * voters to elect a leader. Whether records were lost is only known after the final read of all
+ * records.
  */
 final class LostDisks {
   private final RehearsalContext context;
@@ -51,7 +52,7 @@ final class LostDisks {
     if (planned.isEmpty() && isWanted) {
       guarantees.written().stream()
           .filter(each -> each.promise() == Promise.DURABILITY)
-          // If each failure affects only one pod, any set of that size will do.
+          // Skip guarantees in which each failure affects one pod, because any pods can test those.
           .filter(each -> affectedPods(each).size() > each.failures())
           .forEach(each -> planned.add(affectedPods(each)));
       context.recorder().replicas().values().stream().limit(1).forEach(each -> plan(each.all()));
@@ -160,8 +161,8 @@ final class LostDisks {
   }
 
   /**
-   * Predicts whether all acknowledged records survive the rehearsal; empty if the model has no
-   * result.
+   * Predicts whether all acknowledged records survive the rehearsal. Returns empty if the
+   * availability model has no result.
    */
   Optional<Boolean> expected() {
     Optional<Boolean> isKept = model.keepsAcknowledgedRecords();

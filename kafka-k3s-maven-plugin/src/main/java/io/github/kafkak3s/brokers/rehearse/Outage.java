@@ -12,12 +12,16 @@ import java.util.concurrent.CompletableFuture;
 import java.util.function.Function;
 
 /**
- * Tracks which client operations work while some pods are down. Writes hold once every partition
- * has acknowledged a record sent during the outage. Reads hold once every partition has served a
- * read started during the outage. Control holds once a topic has been created.
+ * Tracks which client operations still work while some pods are down. Writes count as working once
+ * every partition has acknowledged a record sent during the outage. Reads count as working once
+ * every partition has served a read started during the outage. The controllers count as working
+ * once a topic has been created.
  */
 final class Outage {
-  /** The promises that clients can observe, in report order. */
+  /**
+   * The promises that clients can observe (writes, reads and topic creation), in the order in which
+   * they are reported.
+   */
   static final List<Promise> PROMISES = List.of(Promise.WRITES, Promise.READS, Promise.CONTROL);
 
   private static final long PROBE = 60_000;
@@ -75,7 +79,8 @@ final class Outage {
   }
 
   /**
-   * Returns whether every promise has either held or stayed broken for long enough, as predicted.
+   * Returns whether the observation can end: each promise has either held, or is predicted to break
+   * and has stayed broken for long enough.
    *
    * @param enough how long to observe a promise that is predicted to break, in ms
    */
@@ -94,19 +99,26 @@ final class Outage {
     } while (!isConclusive(enough) && length() < most);
   }
 
-  /** Returns the observable promises. Control cannot be tested while all brokers are down. */
+  /**
+   * Returns the promises that could be tested in this outage. Topic creation ({@code CONTROL})
+   * cannot be tested while all brokers are down.
+   */
   List<Promise> observablePromises() {
     return wereAllBrokersDown && !holds(Promise.CONTROL)
         ? List.of(Promise.WRITES, Promise.READS)
         : PROMISES;
   }
 
-  /** Returns whether a promise held. */
+  /**
+   * Returns whether the operation behind a promise, such as writing, succeeded during the outage.
+   */
   boolean holds(Promise promise) {
     return held.containsKey(promise);
   }
 
-  /** Describes the measurement for a promise. */
+  /**
+   * Describes how long the operation behind a promise took to succeed, or for how long it failed.
+   */
   String describeMeasurement(Promise promise) {
     Long at = held.get(promise);
     if (promise == Promise.CONTROL) {

@@ -143,7 +143,10 @@ final class RecordLedger {
     return ledger.size();
   }
 
-  /** Returns the longest gap since the previous call. An ongoing gap is counted from its start. */
+  /**
+   * Returns the longest interval since the previous call in which a partition had pending records
+   * but acknowledged none. An interval that is still ongoing is counted from its start.
+   */
   synchronized Gap nextGap(long now) {
     Gap gap = longestGap(now);
     total = total.longer(gap);

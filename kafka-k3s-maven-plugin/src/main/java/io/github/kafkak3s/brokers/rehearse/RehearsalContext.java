@@ -47,7 +47,10 @@ record RehearsalContext(
 
   private static final long TICK = 100;
 
-  /** A topic that receives traffic. {@code minIsr} is the value that the model assumes. */
+  /**
+   * A topic that receives test traffic. {@code minIsr} is the value of {@code min.insync.replicas}
+   * that the availability model assumes.
+   */
   record Topic(int partitions, int replicas, int minIsr) {}
 
   RehearsalContext(

@@ -177,7 +177,8 @@ public final class RehearsalRun {
     if (step == Step.DISKS && model.majority().isEmpty()) {
       return Optional.of("not tried, because the voters are not known");
     }
-    // Pods that were killed on purpose may stay down for the next failure.
+    // Not every pod has to be ready, because pods that were killed on purpose may stay down for the
+    // next failure scenario.
     List<PodHandle> needed = switch (step) {
       case ROLL, KILL, DISKS -> context.pods();
       case LIMITS -> context.supervisor().wanted();

@@ -87,7 +87,8 @@ final class RollingRestart implements StepActions {
     this.context = context;
     this.model = model;
     this.disks = disks;
-    // kubectl apply updates several workloads at the same time.
+    // Check whether concurrent rollouts stop writes, because kubectl apply updates several
+    // workloads at the same time.
     this.isTogether = model.isBrokenByConcurrentUpdates(Promise.WRITES);
     this.isPromised = context.brokers().size() > 1 && !isTogether;
   }

@@ -14,16 +14,19 @@ import java.util.concurrent.CompletableFuture;
 import java.util.stream.Stream;
 
 /**
- * The rehearsal step that creates one topic with the cluster defaults and one for each other
- * replication setting. It compares them with the config and the model, starts the test traffic, and
- * exercises the internal topics.
+ * The rehearsal step that creates test topics: one with the cluster defaults, and one for each
+ * other combination of replication settings. It compares the created topics with the broker config
+ * and the availability model, starts the test traffic, and exercises Kafka's internal topics.
  */
 final class TopicSetup implements StepActions {
   private static final String TOPIC = "drill";
   private static final String MIN_ISR = "min.insync.replicas";
   private static final String FACTOR = "default.replication.factor";
 
-  /** The timeout for operations that the configuration makes impossible, in ms. */
+  /**
+   * The timeout, in ms, for requests that are expected to fail because the cluster's configuration
+   * makes them impossible.
+   */
   private static final long TIMEOUT = 15_000;
 
   /** The timeout for operations that should succeed, in ms. It allows for a busy machine. */
@@ -152,7 +155,8 @@ final class TopicSetup implements StepActions {
   }
 
   /**
-   * Returns a property's explicit value from the brokers' config, or else from the controllers'.
+   * Returns the value that the brokers' config sets explicitly for a property. If no broker sets
+   * it, returns the value from the controllers' config.
    */
   private Optional<Long> declared(String option) {
     return Stream.concat(
@@ -169,7 +173,8 @@ final class TopicSetup implements StepActions {
   }
 
   /**
-   * Creates a test topic with the same replication settings as topics that clients cannot write to.
+   * Creates a test topic with the given replication settings. It substitutes for topics with those
+   * settings that the test clients cannot write to, such as Kafka's internal topics.
    */
   private void createTopicLike(Topics setting)
       throws RehearsalTimeoutException, LocalException, InterruptedException {

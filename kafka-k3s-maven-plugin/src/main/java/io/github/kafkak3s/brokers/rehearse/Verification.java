@@ -10,9 +10,10 @@ import java.util.Map;
 import java.util.Optional;
 
 /**
- * Stops the producer, reads every partition and counts the acknowledged records that are missing.
+ * The rehearsal step that stops the producer, reads every partition and counts the acknowledged
+ * records that are missing.
  *
- * @param isEndTried whether a later step destroys more disks than the cluster tolerates
+ * @param isDiskStepEnabled whether a later step destroys more disks than the cluster tolerates
  */
 record Verification(RehearsalContext context, LostDisks disks, boolean isDiskStepEnabled)
     implements StepActions {

@@ -23,7 +23,10 @@ public record Backup(KafkaFile file) {
     return file.spec().given(KafkaSpec.RESTORE);
   }
 
-  /** Returns the tag of this cluster's snapshots. Existing backups depend on its format. */
+  /**
+   * Returns the restic tag of this cluster's snapshots. Do not change the tag's format, because
+   * existing backups are found by it.
+   */
   public String clusterTag() {
     return file.metadata().effectiveNamespace() + "/" + file.name()
         + (file.environment().isEmpty() ? "" : "/" + file.environment());
@@ -35,8 +38,9 @@ public record Backup(KafkaFile file) {
   }
 
   /**
-   * Returns the id under which the cluster records the progress of the restore. It depends only on
-   * the selection, so a restore resumes after a correction such as a longer retention.
+   * Returns the id under which the cluster records the progress of the restore. The id depends only
+   * on the source cluster, the point in time and the selected topics, so a restore resumes after
+   * other corrections, such as a longer retention.
    */
   public Optional<String> restoreId() {
     return restore()

@@ -14,7 +14,10 @@ import io.github.kafkak3s.core.kubernetes.Quantity;
 
 /** Validates {@code backup} and {@code restore} against the rest of the cluster. */
 record BackupChecks(Cluster cluster, Findings findings) {
-  /** Kubernetes appends 11 characters to the name of a CronJob, and uses the result as a label. */
+  /**
+   * The maximum length of a CronJob name. Kubernetes appends 11 characters to the name and uses the
+   * result as a label value.
+   */
   private static final int MAX_CRON_JOB_NAME = 52;
 
   void check() {

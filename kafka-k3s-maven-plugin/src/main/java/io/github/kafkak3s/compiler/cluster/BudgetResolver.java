@@ -110,7 +110,10 @@ record BudgetResolver(KafkaSpec spec, List<Pool> pools, Findings findings, List<
     return tightest.isPresent() ? tightest.get().slack() : 1;
   }
 
-  /** Returns the first setting that tolerates the fewest unavailable replicas. */
+  /**
+   * Returns the replication setting that tolerates the fewest unavailable replicas, or the first
+   * such setting if there is a tie.
+   */
   private Optional<Setting> tightest() {
     Setting tightest = null;
     for (Pool pool : pools) {

@@ -191,7 +191,10 @@ public record Cluster(
     return listeners.stream().filter(listener -> listener.isOpenedBy(roles)).toList();
   }
 
-  /** Returns the listeners with the given purpose, in order. Only EXTERNAL can have none. */
+  /**
+   * Returns the listeners with the given purpose, in order. The result can only be empty for the
+   * purpose {@code EXTERNAL}.
+   */
   public List<Listener> listenersFor(Listener.Purpose purpose) {
     return Listener.withPurpose(listeners, purpose);
   }

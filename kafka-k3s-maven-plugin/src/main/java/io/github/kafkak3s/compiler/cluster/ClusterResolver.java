@@ -216,8 +216,9 @@ public final class ClusterResolver {
   }
 
   /**
-   * Prevents a new cluster on existing volumes: brokers would rename all partitions unknown to the
-   * new metadata to *-stray.
+   * Reports an error if kafka.yaml would form a new cluster on existing volumes. The brokers would
+   * rename every partition directory that the new cluster's metadata does not list to {@code
+   * *-stray}.
    */
   private void rejectNewClusterOnOldDisks(Place logDir) {
     if (spec.find(KafkaSpec.CLUSTER_ID).isEmpty()) {

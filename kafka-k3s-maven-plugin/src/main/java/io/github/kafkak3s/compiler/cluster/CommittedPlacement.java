@@ -4,17 +4,18 @@ import java.util.Map;
 import java.util.Set;
 
 /**
- * The brokers and replication factors of a committed bundle, from which {@link ReplicaMoves}
- * derives what has changed.
+ * The brokers and replication factors in a committed bundle. {@link ReplicaMoves} compares them
+ * with kafka.yaml to determine what has changed.
  *
- * @param brokers the node id of each broker pod, including those of pools that kafka.yaml has
- *     dropped
- * @param addedOrDraining the node ids of the {@code added} and {@code drain} lines of the desired
- *     state
- * @param removed the node ids of its {@code removed} lines
- * @param factors for each declared topic, the highest replication factor that it may still have
+ * @param brokers the node id of each broker pod, including pods of pools that were removed from
+ * kafka.yaml
+ * @param addedOrDraining the node ids in the {@code added} and {@code drain} lines of the
+ * provisioner's state file
+ * @param removed the node ids in the {@code removed} lines of the provisioner's state file
+ * @param factors for each declared topic, the highest replication factor that the topic may still
+ * have
  * @param internalFactors the replication factors of Kafka's internal topics, by config property
- * @param raisesInternalTopics whether the provisioner already adds replicas to those topics
+ * @param raisesInternalTopics whether the provisioner already adds replicas to the internal topics
  */
 public record CommittedPlacement(
     Map<String, Integer> brokers,

@@ -6,17 +6,17 @@ import java.util.HashMap;
 import java.util.Map;
 
 /**
- * The versions of the generated output that a bundle uses. A committed bundle keeps them, so that a
- * plugin upgrade alone changes no file and restarts no pod.
+ * The versions of the generated output that a bundle uses. A committed bundle keeps these versions,
+ * so that a plugin upgrade alone changes no file and restarts no pod.
  *
- * @param level the level of the bundle. It advances when all Kafka pods restart anyway
- * @param formed the level at which the cluster was first deployed. It never advances, and guards
- *     defaults that could delete existing records
- * @param provisioner the version of the provisioner. It advances when the provisioner changes
- *     anyway
+ * @param level the bundle's defaults version, which is upgraded when all Kafka pods restart anyway
+ * @param formed the defaults version with which the cluster was first deployed; it never changes,
+ * and is used to withhold newer defaults that could delete existing records
+ * @param provisioner the version of the provisioner, which is upgraded when the provisioner's
+ * manifests change anyway
  * @param quorum the quorum of the running cluster
  * @param hasFirstPolicy whether the bundle has the first version of the admission policy, which is
- *     replaced with the next change of a StatefulSet
+ * replaced with the next change of a StatefulSet
  * @param releasedJars the committed jars that the bundle keeps instead of the current jars
  */
 public record Defaults(
@@ -30,8 +30,8 @@ public record Defaults(
   public static final Defaults NEWEST = new Defaults(Level.newest(), Level.newest());
 
   /**
-   * The levels, oldest first, each named after its main change. A released level never changes. The
-   * package {@code compiler.legacy} has the details of each.
+   * The defaults versions, oldest first, each named after its main change. The output of a released
+   * version never changes. The package {@code compiler.legacy} has the details of each version.
    */
   public enum Level {
     INITIAL(""),
@@ -58,17 +58,23 @@ public record Defaults(
       return values()[values().length - 1];
     }
 
-    /** Returns the level with the given one-based number, or the nearest level. */
+    /**
+     * Returns the defaults version with the given one-based number. A number that is out of range
+     * yields the oldest or the newest version.
+     */
     public static Level ofNumber(int number) {
       return values()[Math.max(1, Math.min(number, values().length)) - 1];
     }
 
-    /** Returns the one-based number that is recorded in bundles. */
+    /** Returns the one-based number of this defaults version, as recorded in bundles. */
     public int number() {
       return ordinal() + 1;
     }
 
-    /** Describes, for users, the changes from this level to a later level. */
+    /**
+     * Returns a user-facing description of the changes between this defaults version and a later
+     * one.
+     */
     public String changesUpTo(Level target) {
       StringBuilder all = new StringBuilder();
       for (Level level : values()) {
@@ -82,16 +88,22 @@ public record Defaults(
 
   /** The versions of the provisioner, oldest first. */
   public enum Provisioner {
-    /** A Job, as in levels 1 to 3. */
+    /** The provisioner runs as a Job, as in defaults versions 1 to 3. */
     JOB,
 
-    /** A Deployment that only applies the state in an init container, as in levels 4 to 7. */
+    /**
+     * The provisioner is a Deployment that applies the declared state only in an init container, as
+     * in defaults versions 4 to 7.
+     */
     INIT_CONTAINER,
 
     CURRENT
   }
 
-  /** Creates the defaults of a cluster that keeps nothing else from a committed bundle. */
+  /**
+   * Creates defaults from the two version numbers alone, without a quorum, jars or an admission
+   * policy from a committed bundle.
+   */
   public Defaults(Level level, Level formed) {
     this(
         level,
@@ -107,7 +119,10 @@ public record Defaults(
     return new Defaults(Level.newest(), Level.INITIAL);
   }
 
-  /** Returns a copy at the next level, with the current {@code node.jar}. */
+  /**
+   * Returns a copy that is upgraded to the next defaults version and uses the current {@code
+   * node.jar}.
+   */
   public Defaults next() {
     Level next = Level.ofNumber(level.number() + 1);
     Defaults moved =
@@ -139,12 +154,14 @@ public record Defaults(
     return Map.copyOf(jars);
   }
 
-  /** Returns whether the bundle is at the given level or a later level. */
+  /** Returns whether the bundle uses the given defaults version or a later one. */
   public boolean since(Level wanted) {
     return level.compareTo(wanted) >= 0;
   }
 
-  /** Returns whether the cluster was first deployed at the given level or a later level. */
+  /**
+   * Returns whether the cluster was first deployed with the given defaults version or a later one.
+   */
   public boolean formedSince(Level wanted) {
     return formed.compareTo(wanted) >= 0;
   }
@@ -154,8 +171,9 @@ public record Defaults(
   }
 
   /**
-   * Returns whether controllers detect automatically if it is safe to format an empty disk. Before
-   * level 3, changing the format script would restart all pods.
+   * Returns whether controllers detect automatically if it is safe to format an empty disk. Bundles
+   * older than defaults version 3 do not get this feature, because changing their format script
+   * would restart all pods.
    */
   boolean bootstrapsAutomatically(KafkaRelease release) {
     return since(quorum.isGuardedByPolicy() ? Level.READINESS_AGENT : Level.SAFER_STARTUP)

@@ -27,8 +27,8 @@ final class DiskDemand {
   private final Findings findings;
 
   /**
-   * The total of the topics' own retention limits, in MiB across all replicas. {@code all} also
-   * counts inherited limits and active segments.
+   * The sum of the retention limits that are set on the topics themselves, in MiB across all
+   * replicas. Inherited limits and active segments are not included.
    */
   private double own;
 
@@ -70,8 +70,9 @@ final class DiskDemand {
   }
 
   /**
-   * Reports retention limits that exceed the volumes. Only explicit limits are checked: the default
-   * assumes that few topics reach it.
+   * Reports an error or warning if the retention limits exceed the size of the volumes. The check
+   * runs only if kafka.yaml sets a limit explicitly, because the default limit assumes that few
+   * topics reach it.
    */
   void check(KafkaSpec spec) {
     long disks = 0;

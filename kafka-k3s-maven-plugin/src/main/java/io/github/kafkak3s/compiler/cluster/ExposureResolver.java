@@ -91,7 +91,7 @@ record ExposureResolver(KafkaSpec spec, Findings findings) {
         .isEmpty();
   }
 
-  /** Reports ports out of range, and ports that two listeners open. */
+  /** Reports external ports that are out of range or are used by more than one listener. */
   void check(List<Listener> listeners, List<Pool> pools) {
     Map<String, String> opened = new HashMap<>();
     for (Listener listener : listeners) {

@@ -33,7 +33,7 @@ public record Listener(
     BROKERS,
     /** Producers, consumers and administrators in pods. */
     CLIENTS,
-    /** Controllers and brokers that follow the metadata log. */
+    /** Controllers and brokers, which connect to this listener to replicate the metadata log. */
     CONTROLLERS,
     /** Clients outside of Kubernetes. */
     EXTERNAL

@@ -33,7 +33,10 @@ import org.junit.jupiter.params.provider.MethodSource;
 class FormatScriptTest {
   private static final String FORMED = "bootstrap=false\n";
 
-  /** The last release in which only {@code format.policy} guards controller disks. */
+  /**
+   * The last Kafka release for which the format script relies only on {@code format.policy} to
+   * decide whether an empty controller disk may be formatted.
+   */
   private static final String BY_POLICY = "4.0.2";
 
   @TempDir
@@ -238,7 +241,8 @@ class FormatScriptTest {
   }
 
   /**
-   * A ZooKeeper-era disk has records but no metadata log. As an empty voter, it would delete them.
+   * Tests that a controller refuses a disk from a ZooKeeper-based cluster. Such a disk has records
+   * but no metadata log, so the node would start as an empty voter and delete the records.
    */
   @ParameterizedTest
   @MethodSource("shells")
@@ -258,7 +262,10 @@ class FormatScriptTest {
     new Init(shell, "dedicated-3-3", "orders-controllers-0", "echo \"$@\"").assertRefuses(FORMED);
   }
 
-  /** Uses the real {@code kafka-storage} tool, with the metadata log on the first of two disks. */
+  /**
+   * Tests the format script with the real {@code kafka-storage} tool, on a node with two disks. The
+   * metadata log is on the first disk.
+   */
   @Test
   void storageToolFormatsOnlyEmptyDisks() throws Exception {
     try (BareMachine machine = BareMachine.of(BY_POLICY, List.of("kafka-0"))) {

@@ -74,7 +74,10 @@ class FormatStepTest {
     }
   }
 
-  /** The bundle's empty-disk check allows the format without a {@code reformat} entry. */
+  /**
+   * Tests that the empty-disk check lets a controller format a lost disk without a {@code reformat}
+   * entry in kafka.yaml.
+   */
   @Test
   void formatsLostControllerDiskAfterOtherControllersConfirm() throws Exception {
     ManifestModel bundle = LocalBundles.golden("smallest");

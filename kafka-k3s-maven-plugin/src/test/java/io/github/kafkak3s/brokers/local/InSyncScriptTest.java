@@ -29,7 +29,8 @@ class InSyncScriptTest {
       """;
 
   /**
-   * Lines in which node 2 is out of sync, as printed by 4.3.1, by 3.9.2 and during reassignment.
+   * Lines of {@code kafka-topics} output in which node 2 is out of sync, as printed by Kafka 4.3.1,
+   * by Kafka 3.9.2 and during a reassignment.
    */
   private static final List<String> BEHIND = List.of(
       "\tTopic: a\tPartition: 0\tLeader: 7\tReplicas: 2,7,1\tIsr: 7,1\tElr: \tLastKnownElr: \n",

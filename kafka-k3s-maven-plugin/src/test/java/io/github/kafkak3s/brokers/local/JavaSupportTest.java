@@ -15,7 +15,10 @@ class JavaSupportTest {
     return KafkaReleases.find(text).orElseThrow();
   }
 
-  /** Without this check, the brokers would start and their clients would time out after minutes. */
+  /**
+   * Tests that the unsupported combination is rejected before startup. Otherwise the brokers would
+   * start, and their clients would time out after minutes.
+   */
   @Test
   void rejectsSaslWithOldKafkaOnJava23OrLater() throws Exception {
     List<KafkaNode> nodes = LocalBundles.golden("secured").nodes();

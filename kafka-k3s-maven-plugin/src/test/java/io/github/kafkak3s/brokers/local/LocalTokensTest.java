@@ -17,7 +17,8 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /**
- * Tests that the {@code start} goal's brokers accept OAuth tokens without the configured provider.
+ * Tests that brokers launched by the {@code start} goal accept OAuth tokens without contacting the
+ * configured identity provider.
  */
 @Tag("slow")
 class LocalTokensTest {

@@ -267,7 +267,10 @@ class OwnPortsTest {
     }
   }
 
-  /** Only the controllers' config requests client certificates, so the single node must add it. */
+  /**
+   * Tests that single-node mode adds {@code ssl.client.auth} to the controller listener. The single
+   * node is derived from a broker, and only the controllers' config has that setting.
+   */
   @Test
   void singleNodeRequestsClientCertificateOnControllerListener() throws Exception {
     try (LocalCluster cluster = prepare("cert-manager", "4.3.1", true)) {
@@ -278,7 +281,10 @@ class OwnPortsTest {
     }
   }
 
-  /** Uses a hand-written bundle that configures Kafka through environment variables. */
+  /**
+   * Tests single-node mode with a hand-written bundle that configures Kafka through environment
+   * variables.
+   */
   @Test
   void singleNodeServesLocalClients() throws Exception {
     ManifestModel bundle = LocalBundles.handWritten("environment");

@@ -27,7 +27,10 @@ class ProvisionerTest {
   @TempDir
   Path directory;
 
-  /** Kafka's SCRAM client formats numbers in the default locale and fails with non-ASCII digits. */
+  /**
+   * Switches to the root locale, because Kafka's SCRAM client formats numbers in the default locale
+   * and fails with non-ASCII digits.
+   */
   @BeforeAll
   static void useRootLocale() {
     Locale.setDefault(Locale.ROOT);

@@ -426,8 +426,9 @@ class ThirdPartyPodsTest {
   }
 
   /**
-   * A listener without a host is reachable on {@code localhost} too. A listener bound to
-   * {@code localhost} is reachable only from its own pod.
+   * Tests how {@code localhost} resolves inside a pod. A listener without a host is reachable on
+   * {@code localhost} too, and a listener bound to {@code localhost} is reachable only from its own
+   * pod.
    */
   @ParameterizedTest
   @CsvSource({

@@ -19,9 +19,7 @@ import java.util.function.Function;
  * client responses. Pod operations are logged in {@link #events}.
  */
 final class FakeCluster {
-  /**
-   * The time that a pod takes to become ready, in ms. {@link #END} is the time it takes to stop.
-   */
+  /** The time that a fake pod takes to become ready, in ms. */
   static final long BOOT = 3_000;
 
   static final long END = 1_000;

@@ -183,7 +183,10 @@ class RehearsalConsequences {
         lostDisks(rehearsal, 3).map(Prediction::observed).toList());
   }
 
-  /** All disks are new in a rehearsal, so the added nodes have no existing quorum to join. */
+  /**
+   * Tests that a rehearsal passes for a scaled-up cluster, even though all disks are new and the
+   * added nodes therefore have no existing quorum to join.
+   */
   @Reproduces(
       value = {},
       from = "4.3")

@@ -104,7 +104,7 @@ class RehearsalReportsTest {
   Stream<DynamicTest> jsonMatchesSchema() throws IOException {
     Schema schema = schema();
     return all().entrySet().stream()
-        .filter(each -> !each.getKey().equals("nasty")) // it has negative times
+        .filter(each -> !each.getKey().equals("nasty")) // Invalid by schema: negative times.
         .map(each -> dynamicTest(each.getKey(), () -> {
           String text = RehearsalJson.write(each.getValue());
           assertEquals(List.of(), schema.validate(text, InputFormat.JSON));

@@ -172,7 +172,10 @@ final class ClientRequests {
     return topic;
   }
 
-  /** Marks a temporary error as retriable when Kafka's own exception type is not. */
+  /**
+   * A retriable exception that represents a temporary error for which Kafka does not throw a
+   * retriable exception itself.
+   */
   private static final class TemporaryFailure extends RetriableException {
     private static final long serialVersionUID = 1;
 
@@ -199,7 +202,8 @@ final class ClientRequests {
   }
 
   /**
-   * Creates an unused single-replica topic to test the controllers. Returns the start and end time.
+   * Tests that the controllers work by creating an otherwise unused single-replica topic. Returns
+   * the start and end time of the request.
    */
   private List<Object> control(String name, long end) throws Exception {
     long asked = client.now();
@@ -209,7 +213,8 @@ final class ClientRequests {
         create(topic, end);
         return topic;
       } catch (ExecutionException e) {
-        // A newly active controller treats each broker as fenced until it sends a heartbeat.
+        // Retry, because a newly active controller treats each broker as fenced until that broker
+        // sends a heartbeat.
         if (e.getCause() instanceof InvalidReplicationFactorException) {
           throw new TemporaryFailure(RehearsalClient.describe(e));
         }

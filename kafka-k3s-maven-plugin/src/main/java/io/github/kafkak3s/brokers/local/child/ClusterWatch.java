@@ -77,7 +77,7 @@ final class ClusterWatch {
         client.emit("followed", asked);
       }
     } catch (java.util.concurrent.ExecutionException e) {
-      // The quorum has no reachable leader.
+      // The request fails if the quorum has no reachable leader, so the leader ID stays -1.
     }
     if (updateState("", leader)) {
       client.emit("quorum", client.now(), leader);

@@ -42,7 +42,10 @@ record Authorization(Authorizer authorizer) {
         .toList();
   }
 
-  /** Returns the certificate principal names that the other Kafka nodes would authorize. */
+  /**
+   * Returns the principal names that a Kafka node's certificate can use in order to be authorized
+   * by the other Kafka nodes.
+   */
   List<String> peers() {
     return authorizer.superUsers().isPresent() ? superUsers() : List.of(BROKER);
   }
@@ -92,9 +95,9 @@ record Authorization(Authorizer authorizer) {
   }
 
   /**
-   * Returns whether anonymous clients may become super users. This requires that no client listener
-   * authenticates and that the Kafka nodes do, since anonymous nodes may be the misconfiguration to
-   * detect.
+   * Returns whether the anonymous test client may be made a super user. This is allowed only if no
+   * client listener requires authentication and the Kafka nodes authenticate to each other. If the
+   * nodes were anonymous too, the change could hide a misconfiguration that locks them out.
    */
   private static boolean mayAllowAnonymous(
       List<ListenerSecurity> listeners, List<ListenerSecurity> forClients) {

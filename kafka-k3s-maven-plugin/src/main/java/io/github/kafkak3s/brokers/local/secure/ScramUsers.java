@@ -37,8 +37,8 @@ final class ScramUsers {
         Set<String> all = users.computeIfAbsent(mechanism, key -> new LinkedHashSet<>());
         all.addAll(writtenBy(node).getOrDefault(mechanism, Set.of()));
         boolean isPeers = listener.peersMechanism().filter(mechanism::equals).isPresent();
-        // Brokers need this user to authenticate to each other, both locally and in the real
-        // cluster.
+        // Add the inter-broker user, because brokers need it to authenticate to each other, both
+        // locally and in the real cluster.
         if (isPeers && mayAddMore(node)) {
           all.add(new Authorization(node.effective()).peer(listener, mechanism));
         }

@@ -95,7 +95,8 @@ record Stores(
       case "truststore.location" ->
         trustFile(prefix, has(prefix, TRUST + "password") ? PKCS12 : PEM);
       default -> {
-        // The store type is set together with the location.
+        // Nothing to do for the store type, because it is replaced together with the store
+        // location.
       }
     }
   }

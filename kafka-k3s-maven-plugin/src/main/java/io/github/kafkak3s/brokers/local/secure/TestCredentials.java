@@ -283,7 +283,8 @@ public final class TestCredentials implements AutoCloseable {
     for (String mechanism : supported) {
       boolean isWritten =
           node.effective().withImageDefaults(listener.jaasOption(mechanism)).isPresent();
-      // With neither JAAS source, Kafka fails to start, both locally and in the real cluster.
+      // Only write a JAAS config if the bundle has one, as a property or a file. Otherwise Kafka
+      // must fail to start locally, as it would in the real cluster.
       if (isWritten || mayHaveJaasFile(node)) {
         LoginModules jaas = jaas(listener, mechanism);
         Set<String> users = new LinkedHashSet<>(jaas.users());
@@ -354,7 +355,8 @@ public final class TestCredentials implements AutoCloseable {
     List<String> all = new ArrayList<>(ScramUsers.withoutScramArguments(words));
     List<String> added = scram.formatArguments(this::password);
     if (!added.isEmpty()) {
-      // Kafka's tools use argparse4j, which reads one argument per line.
+      // Write one argument per line, which is the file format of argparse4j, the argument parser of
+      // Kafka's tools.
       String text = String.join("\n", added) + "\n";
       all.add("@" + writing(clientFiles, () -> clientFiles.write("format.args", text)));
       replacements.add(
@@ -446,7 +448,8 @@ public final class TestCredentials implements AutoCloseable {
       try {
         RunDirectory.delete(files.path());
       } catch (IOException e) {
-        // Leftover files are owner-only, and no broker accepts the credentials any more.
+        // Ignore the failure: leftover files are readable only by their owner, and no broker
+        // accepts the credentials any more.
       }
     }
   }

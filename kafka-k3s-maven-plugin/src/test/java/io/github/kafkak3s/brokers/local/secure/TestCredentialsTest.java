@@ -745,7 +745,10 @@ class TestCredentialsTest {
     assertEquals(List.of(), files());
   }
 
-  /** Making ANONYMOUS a super user would hide that unauthenticated Kafka nodes are locked out. */
+  /**
+   * Tests that ANONYMOUS is not made a super user if the Kafka nodes are unauthenticated, because
+   * that would hide that the authorizer locks them out.
+   */
   @Test
   void doesNotMakeAnonymousSuperUserWhenNodesAreAnonymous() throws Exception {
     ManifestModel bundle = bundle(
