@@ -33,7 +33,7 @@ public record LintContext(
     Optional<Integer> minIsr) {
   private static final int MAX_NODES = 10_000;
 
-  /** The context to use when nothing is known about the target environment. */
+  /** The lint context to use when nothing is known about the target environment. */
   public static final LintContext NONE = new LintContext(
       Optional.empty(),
       Optional.empty(),

@@ -67,7 +67,8 @@ public final class PodPlacement {
       long skew = Options.parseLong(each.textAt("maxSkew")).orElse(1L);
       boolean isAnyway = each.textAt("whenUnsatisfiable").equals("ScheduleAnyway");
       boolean isRequired = skew <= 1 && !isAnyway;
-      // A maxSkew of at least the replica count allows all pods on one node.
+      // Ignore a spread constraint that has no effect: a maxSkew of at least the replica count
+      // allows all pods on one node.
       boolean isFelt = skew <= 1 || skew < workload.replicas();
       if (isFelt && !(isAnyway && intendedTopologyKey(each).isPresent())) {
         separations.add(new Separation(Selector.of(each.at("labelSelector")), each, isRequired));
@@ -159,7 +160,10 @@ public final class PodPlacement {
     return ports;
   }
 
-  /** Returns false if both pod templates restrict their nodes and the restrictions differ. */
+  /**
+   * Returns whether the pods of two workloads may be scheduled on the same Kubernetes node. Returns
+   * false if both pod templates have node constraints and those constraints differ.
+   */
   private static boolean mayTargetSameNode(Workload one, Workload other) {
     String asked = nodeConstraints(one);
     String otherAsked = nodeConstraints(other);

@@ -64,13 +64,17 @@ public record PolicyView(ManifestModel bundle) {
     return blocking("ingress", target, "TCP", port, Peer.anyExcept(target));
   }
 
-  /** Returns whether the policies keep all external clients of an access path from its listener. */
+  /**
+   * Returns whether the NetworkPolicies block every external client that uses the given access path
+   * to reach a listener.
+   */
   public boolean blocks(ExternalAccess access, Workload target) {
     int port = access.listener().bind().port();
     if (target.isOnHostNetwork() || !bundle.set().hasAll("NetworkPolicy")) {
       return false;
     }
-    // A proxy is a pod in any namespace. Other paths arrive from a node or from ServiceLB's pods.
+    // Traffic through a route comes from a proxy pod, which may be in any namespace. Other external
+    // traffic comes from a Kubernetes node or from ServiceLB's pods.
     return access.type() == ExternalAccess.Type.ROUTE
         ? blockingOtherPods(target, port).isPresent()
         : blocking("ingress", target, "TCP", port, Peer.OUTSIDE).isPresent();
@@ -98,7 +102,9 @@ public record PolicyView(ManifestModel bundle) {
   }
 
   /**
-   * Checks the policies that select {@code side}. Named ports are resolved against the target pod.
+   * Returns the NetworkPolicy, if any, that blocks a connection in the given direction, considering
+   * the policies that select the workload {@code side}. Named ports are resolved against the pod
+   * that receives the connection.
    */
   private Optional<Block> blocking(
       String direction, Workload side, String protocol, int port, Peer other) {

@@ -112,7 +112,8 @@ public record Route(K8sObject object, boolean isHttp, List<Target> targets) {
               first(parent.textAt("namespace"), route.namespace()),
               parent.textAt("name"))
           .stream()
-          // A Traefik Gateway lists container ports, not the ports of its Service.
+          // Skip Traefik Gateways, because they list Traefik's container ports rather than the
+          // external ports of its Service.
           .filter(gateway -> !gateway.node().textAt("spec", "gatewayClassName").contains("traefik"))
           .flatMap(gateway -> gateway.node().itemsAt("spec", "listeners").stream())
           .filter(listener -> section.isEmpty() || section.equals(listener.textAt("name")))

@@ -90,8 +90,9 @@ public record TopicCall(
   }
 
   /**
-   * Returns the topics that the provisioner creates, as equivalent commands. Each is located at its
-   * line in {@code cluster.state}.
+   * Returns the topics that the provisioner creates, each represented as an equivalent {@code
+   * kafka-topics} call. The source location of each call is the topic's line in {@code
+   * cluster.state}.
    */
   public static List<TopicCall> declared(ManifestModel bundle) {
     List<TopicCall> calls = new ArrayList<>();

@@ -7,7 +7,10 @@ import io.github.kafkak3s.manifests.objects.Workload;
 import java.util.ArrayList;
 import java.util.List;
 
-/** Finds the ZooKeeper servers that Kafka depends on, up to release 3.9. */
+/**
+ * Finds the ZooKeeper servers that Kafka nodes depend on. Kafka supports ZooKeeper only up to
+ * release 3.9.
+ */
 public final class ZooKeeper {
   private ZooKeeper() {}
 

@@ -103,7 +103,10 @@ class ManifestsTest {
     assertEquals(2, sets.get(0).kustomizations().size());
   }
 
-  /** Matches the behaviour of {@code kubectl apply -k overlays/dev}. */
+  /**
+   * An overlay's base must be read even if it is outside the scanned directory, as with {@code
+   * kubectl apply -k overlays/dev}.
+   */
   @Test
   void readsOverlayBaseOutsideScannedDirectory() throws IOException {
     write("base/kustomization.yaml", "resources: [ns.yaml, ../common]\n");

@@ -57,8 +57,8 @@ class SiblingBundlesTest {
   }
 
   /**
-   * Returns, for each directory with pods, the files of other directories that it imports objects
-   * from.
+   * Returns a map from each directory that defines pods to the files in other directories from
+   * which objects are imported.
    */
   private Map<String, String> sharedFiles() {
     Map<String, String> sharedFiles = new TreeMap<>();

@@ -76,7 +76,8 @@ final class AtomicWrite {
       try {
         Files.deleteIfExists(path);
       } catch (IOException e) {
-        // The next run removes leftover temporary files. Non-empty directories are kept.
+        // Ignore the failure: the next run removes leftover temporary files, and non-empty
+        // directories are meant to be kept.
       }
     }
   }
@@ -117,8 +118,8 @@ final class AtomicWrite {
   }
 
   /**
-   * Writes a file without fsync. Syncing costs about 2 ms per file and protects only against power
-   * failure. That may leave an empty file, which the next run overwrites.
+   * Writes a file without fsync, because syncing costs about 2 ms per file and protects only
+   * against power failure. A power failure may leave an empty file, which the next run overwrites.
    */
   private static void write(Path temporary, String text) throws IOException {
     Files.write(temporary, text.getBytes(StandardCharsets.UTF_8), CREATE_NEW, WRITE);
@@ -133,7 +134,8 @@ final class AtomicWrite {
         if (attempt == ATTEMPTS) {
           throw e;
         }
-        // A concurrent run deleted the temporary file as a leftover.
+        // A concurrent run mistook the temporary file for a leftover and deleted it, so write the
+        // file again.
         write(temporary, item.text());
       }
     }

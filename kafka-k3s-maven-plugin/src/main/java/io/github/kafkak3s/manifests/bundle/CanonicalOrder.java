@@ -14,35 +14,35 @@ import java.util.Set;
  */
 public final class CanonicalOrder {
   private static final String READING_ORDER =
-      // every object
+      // Keys that every Kubernetes object has.
       "apiVersion kind metadata"
-          // alerts: name and firing condition
+          // Keys of Prometheus alerts (name and firing condition), followed by metadata keys.
           + " alert expr for name generateName namespace labels annotations finalizers"
           + " ownerReferences"
-          // selectors, tolerations and patches
+          // Keys of selectors, tolerations and patches.
           + " key operator op value values effect tolerationSeconds"
-          // containers
+          // Keys of containers.
           + " image imagePullPolicy command args workingDir envFrom env valueFrom fieldPath"
-          // Services and their ports
+          // Keys of Services and their ports.
           + " type rollingUpdate partition immutable clusterIP clusterIPs ipFamilyPolicy"
           + " ipFamilies externalTrafficPolicy internalTrafficPolicy publishNotReadyAddresses"
-          // StatefulSet, Job and CronJob
+          // Keys of StatefulSets, Jobs and CronJobs.
           + " serviceName replicas podManagementPolicy updateStrategy minReadySeconds"
           + " revisionHistoryLimit persistentVolumeClaimRetentionPolicy whenDeleted whenScaled"
           + " schedule timeZone concurrencyPolicy parallelism completions activeDeadlineSeconds"
           + " backoffLimit ttlSecondsAfterFinished"
-          // PodDisruptionBudget
+          // Keys of PodDisruptionBudgets, followed by selector, NetworkPolicy and port keys.
           + " minAvailable maxUnavailable unhealthyPodEvictionPolicy topologyKey weight"
           + " labelSelector namespaceSelector selector podSelector matchLabels matchExpressions"
           + " policyTypes ingress egress from to ports containerPort hostPort port endPort"
           + " targetPort nodePort protocol template jobTemplate"
-          // PVCs and volumes
+          // Keys of PVCs and volumes.
           + " accessModes storageClassName volumeMode volumeName resources requests limits"
-          // probes
+          // Keys of probes.
           + " startupProbe readinessProbe livenessProbe lifecycle tcpSocket httpGet exec host path"
           + " scheme initialDelaySeconds periodSeconds timeoutSeconds successThreshold"
           + " failureThreshold"
-          // pods
+          // Keys of pod specs.
           + " restartPolicy serviceAccountName automountServiceAccountToken imagePullSecrets"
           + " enableServiceLinks priorityClassName runtimeClassName terminationGracePeriodSeconds"
           + " securityContext allowPrivilegeEscalation privileged readOnlyRootFilesystem"
@@ -53,7 +53,7 @@ public final class CanonicalOrder {
           + " topologySpreadConstraints initContainers containers volumeMounts mountPath subPath"
           + " readOnly volumes configMap secret secretName persistentVolumeClaim claimName"
           + " emptyDir items mode defaultMode medium sizeLimit volumeClaimTemplates"
-          // the body comes last
+          // The keys that hold the body of an object come last.
           + " spec data stringData binaryData";
 
   private static final Map<String, Integer> RANKS = ranks();
@@ -96,7 +96,7 @@ public final class CanonicalOrder {
   private static Object ordered(Object value) {
     if (value instanceof Map<?, ?> map) {
       @SuppressWarnings(
-          "unchecked") // keys are always strings; the YAML writer rejects any other type
+          "unchecked") // The cast is safe because map keys are always strings; the YAML writer rejects any other type.
       Map<String, ?> object = (Map<String, ?>) map;
       return of(object);
     }

@@ -46,8 +46,8 @@ final class DiskComparison {
     Set<String> present = new TreeSet<>();
     if (attributes.isPresent()) {
       if (!attributes.get().isDirectory()) {
-        // Parent directories may be symbolic links. The output directory itself may not, so that
-        // files end up at the configured path.
+        // The output directory must not be a symbolic link, so that files are written to the
+        // configured path. Its parent directories may be symbolic links.
         return new Comparison(List.of(
             new Comparison.Item(output, displayName, stateOfNonDirectory(attributes.get()), "")));
       }
@@ -163,8 +163,9 @@ final class DiskComparison {
   }
 
   /**
-   * Classifies a file whose content differs. An empty file is safe to overwrite, and a power
-   * failure can leave a generated file empty.
+   * Classifies a file whose content differs from the compiled content as edited or user-owned. An
+   * empty file counts as edited, because it is safe to overwrite and a power failure can leave a
+   * generated file empty.
    */
   private static FileState stateOfChangedFile(byte[] bytes, boolean oursByName) {
     boolean ours = oursByName || bytes.length == 0 || Ownership.hasHeader(bytes);
@@ -172,7 +173,8 @@ final class DiskComparison {
   }
 
   /**
-   * Returns the state of a non-compiled file in a bundle directory, or null if it can be ignored.
+   * Returns the state of a file in a bundle directory that is not part of the compiled output, or
+   * null if the file can be ignored.
    */
   private FileState stateOfOther(Path path, String file, String name) throws IOException {
     current = name;

@@ -15,8 +15,8 @@ public final class LineDiff {
   private static final int MAX_BYTES = 1 << 20;
 
   /**
-   * The size limit of the LCS table. Above it, all lines between the first and last difference are
-   * shown as replaced.
+   * The maximum number of cells in the longest-common-subsequence table. For larger inputs, all
+   * lines between the first and last difference are shown as replaced.
    */
   private static final int MAX_PAIRS = 4_000_000;
 
@@ -107,7 +107,7 @@ public final class LineDiff {
   private static void addHunks(List<Line> lines, List<String> out) {
     int oldLine = 1;
     int newLine = 1;
-    int last = -1; // the last line shown
+    int last = -1; // The index of the last line that was added to the diff output.
     for (int i = 0; i < lines.size(); i++) {
       List<Line> near =
           lines.subList(Math.max(0, i - CONTEXT), Math.min(lines.size(), i + CONTEXT + 1));

@@ -154,8 +154,8 @@ public final class ClusterDns {
       return null;
     }
     if (reading.pod.isEmpty()) {
-      // If the Service has no explicit namespace, kafka.lan could also be a host on the local
-      // network.
+      // A name such as kafka.lan may be a host on the local network rather than a Service, so
+      // require evidence that the last label is a namespace.
       boolean isHere = !reading.isNamed
           || reading.isCertain
           || !service.get().object().namespace().isEmpty()
@@ -217,8 +217,9 @@ public final class ClusterDns {
   }
 
   /**
-   * Distinguishes a wrong Service name from a local domain such as {@code lan}. A label with a
-   * hyphen, or one similar to the workload's Service name, is taken as a Service.
+   * Returns whether the second label of a host name is probably a wrong Service name rather than a
+   * local domain such as {@code lan}. The label counts as a Service name if it contains a hyphen or
+   * resembles the workload's Service name.
    */
   private boolean looksLikeService(Interpretation reading, Workload workload) {
     String own = workload.subdomain();

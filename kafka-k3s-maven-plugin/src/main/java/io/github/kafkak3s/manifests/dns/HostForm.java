@@ -52,7 +52,10 @@ public enum HostForm {
     return host.indexOf(':') >= 0 || isIpv4(host);
   }
 
-  /** Accepts one to four numeric parts, as Java does. For example, {@code 127.1} is valid. */
+  /**
+   * Returns whether a host is an IPv4 address. Like Java, this accepts one to four numeric parts,
+   * so {@code 127.1} is valid.
+   */
   private static boolean isIpv4(String host) {
     int points = 0;
     char last = '.';

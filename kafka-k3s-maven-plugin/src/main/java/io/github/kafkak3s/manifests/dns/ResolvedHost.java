@@ -39,11 +39,11 @@ public record ResolvedHost(
     POD,
     /** An unqualified pod name, which other pods cannot resolve. */
     BARE_POD,
-    /** A pod name with a valid Service, but no such pod exists. */
+    /** The host has the form of a pod name under a valid Service, but no such pod exists. */
     NO_SUCH_POD,
     /**
-     * A pod name qualified with a Service that is not its {@code serviceName} or does not select
-     * it.
+     * The host is a pod name under the wrong Service: the Service is not the pod's {@code
+     * serviceName}, or does not select the pod.
      */
     BELOW_OTHER_SERVICE,
     /** A pod or Service that exists in the bundle, but in a different namespace. */

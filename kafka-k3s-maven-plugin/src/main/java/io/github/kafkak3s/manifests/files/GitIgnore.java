@@ -10,7 +10,10 @@ import java.util.regex.PatternSyntaxException;
 
 /** Matches files against the {@code .gitignore} files of a repository. */
 final class GitIgnore {
-  /** Patterns with more wildcards are skipped, because matching them can be slow. */
+  /**
+   * The maximum number of wildcards in a .gitignore pattern. Patterns with more wildcards are
+   * skipped, because matching them can be slow.
+   */
   private static final int MAX_STARS = 4;
 
   private GitIgnore() {}

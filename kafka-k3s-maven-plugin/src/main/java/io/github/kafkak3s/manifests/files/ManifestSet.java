@@ -290,7 +290,8 @@ public record ManifestSet(
   }
 
   /**
-   * Returns the later of two definitions, or the first if the later one changes an immutable field.
+   * Returns the definition that takes effect when an object is applied twice. This is the later
+   * definition, unless it changes an immutable field.
    */
   private static K8sObject applied(K8sObject first, K8sObject later) {
     String fields = first.node().textAt("immutable").equals("true")

@@ -162,7 +162,7 @@ class BundleStoreTest {
     Path file = output.resolve("dev/kustomization.yaml");
     String text = Files.readString(file);
     long lines = text.chars().filter(c -> c == '\n').count();
-    Files.writeString(file, text + "\r".repeat((int) lines)); // same size as with CRLF line endings
+    Files.writeString(file, text + "\r".repeat((int) lines)); // Give the file the same size that it would have with CRLF line endings.
     assertEquals(Map.of("deploy/dev/kustomization.yaml", FileState.EDITED), drift(emission));
   }
 
@@ -170,7 +170,7 @@ class BundleStoreTest {
   void writesNothingWhenUserFileConflicts() throws IOException {
     generate(compiledOutput("one", "dev", "prod"));
     Map<String, String> before = new HashMap<>(onDisk());
-    String foreign = "# " + Ownership.HEADER + "\n"; // almost the generated header
+    String foreign = "# " + Ownership.HEADER + "\n"; // This line resembles the generated-file header but does not match it exactly.
     Files.writeString(output.resolve("prod/b.yaml"), foreign);
     before.put("prod/b.yaml", foreign);
     List<Finding> findings = refused(compiledOutput("two", "dev", "prod"));

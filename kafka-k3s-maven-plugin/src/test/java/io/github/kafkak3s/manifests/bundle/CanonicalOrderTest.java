@@ -88,7 +88,7 @@ class CanonicalOrderTest {
     return result;
   }
 
-  @SuppressWarnings("unchecked") // all map keys in these files are strings
+  @SuppressWarnings("unchecked") // The cast is safe because all map keys in the test files are strings.
   private static Object shuffledValue(Object value, Random random) {
     if (value instanceof Map<?, ?> map) {
       return shuffled((Map<String, Object>) map, random);

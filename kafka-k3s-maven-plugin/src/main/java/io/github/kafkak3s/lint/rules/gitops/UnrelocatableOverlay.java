@@ -85,8 +85,9 @@ public final class UnrelocatableOverlay implements LintRule {
   }
 
   /**
-   * Returns the namespace that is written literally in a voter or advertised host of the bundle's
-   * own pods and Services. A namespace from the downward API moves with the pod.
+   * Returns the namespace that is hard-coded in a voter address or advertised host name of this
+   * bundle. A namespace that comes from the downward API is ignored, because it changes when the
+   * pod moves.
    */
   private static Optional<String> namespaceInHosts(ManifestModel bundle, KafkaNode node) {
     return Stream.concat(

@@ -10,8 +10,8 @@ import io.github.kafkak3s.manifests.nodes.KafkaNode;
  */
 final class ConfluentEntrypoint {
   /**
-   * The property that indicates a ZooKeeper-mode configuration. On a KRaft-only release, it
-   * explains why the KRaft settings are missing.
+   * The property that indicates a ZooKeeper-mode configuration. If it is set on a KRaft-only
+   * release, the missing KRaft settings are reported as a consequence of that property.
    */
   static final String ZOOKEEPER = "zookeeper.connect";
 

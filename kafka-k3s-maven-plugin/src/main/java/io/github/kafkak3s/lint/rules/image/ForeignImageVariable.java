@@ -39,8 +39,8 @@ public final class ForeignImageVariable implements TemplateRule {
   }
 
   /**
-   * Returns this rule's id if a property is set through another image's variable, or an empty
-   * string otherwise.
+   * Returns the rule id KK4017 if the property is set through an environment variable that only a
+   * different Kafka image reads. Otherwise returns an empty string.
    */
   public static String causeFor(KafkaNode node, String option) {
     for (Variable variable : node.environment().all()) {

@@ -15,7 +15,10 @@ import java.util.Set;
  * KK4007: reports a property that is set both in a properties file and in an environment variable.
  */
 public final class OptionInTwoPlaces implements TemplateRule {
-  /** Conflicts in these properties are reported by KK2101, KK3003 and KK4008. */
+  /**
+   * The node id properties. This rule skips them because KK2101, KK3003 and KK4008 already report
+   * conflicting node ids.
+   */
   private static final Set<String> NODE_ID = Set.of("node.id", "broker.id");
 
   @Override

@@ -49,7 +49,10 @@ public final class ReadOnlyRoot implements TemplateRule {
     }
   }
 
-  /** Kafka unpacks the native libraries for snappy and zstd when it first needs them. */
+  /**
+   * Reports a temporary directory that is not writable. Kafka unpacks the native snappy and zstd
+   * libraries into that directory on first use.
+   */
   private static void checkTempDirectory(KafkaNode node, Reporter reporter) {
     if (node.start().by() == KafkaStart.By.UNKNOWN) {
       return;

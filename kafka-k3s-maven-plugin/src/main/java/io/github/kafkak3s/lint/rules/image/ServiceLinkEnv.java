@@ -28,13 +28,15 @@ public final class ServiceLinkEnv implements LintRule {
   private static final String PORT = "_PORT";
 
   /**
-   * This image passes KAFKA_PORT on to Kafka 2.8, which then exits (wurstmeister/kafka-docker#122).
+   * The wurstmeister image, which passes the injected KAFKA_PORT variable on to Kafka 2.8 and so
+   * makes Kafka exit (wurstmeister/kafka-docker#122).
    */
   private static final String WURSTMEISTER = "wurstmeister/kafka";
 
   /**
-   * Maps a Service name to the image that exits when that Service injects its deprecated port
-   * variable. See the {@code configure} scripts of the Confluent images.
+   * Maps a Service name to the image that fails because of that name: Kubernetes injects a port
+   * variable for the Service, and the image rejects the variable as deprecated. See the {@code
+   * configure} scripts of the Confluent images.
    */
   private static final Map<String, String> REJECTING = Map.of(
       "schema-registry",
@@ -141,7 +143,8 @@ public final class ServiceLinkEnv implements LintRule {
       String link = prefix + "_PORT_" + port.port() + "_" + (protocol.isEmpty() ? "TCP" : protocol);
       all.addAll(List.of(link, link + "_PROTO", link + "_PORT", link + "_ADDR"));
     }
-    // A variable of the pod takes precedence, even if it is empty.
+    // A variable that the pod defines overrides the injected Service variable, even if its value is
+    // empty.
     all.removeIf(name ->
         node.environment().isUnsetByScript(name) || node.environment().get(name).isPresent());
     return all;

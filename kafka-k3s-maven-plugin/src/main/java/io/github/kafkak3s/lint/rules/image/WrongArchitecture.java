@@ -48,7 +48,7 @@ public final class WrongArchitecture implements LintRule {
             .help(
                 "use an image for that architecture, or set a nodeSelector for kubernetes.io/arch");
         if (!Collections.disjoint(there, needed)) {
-          report.latent(); // It fails only once a pod is scheduled on such a node.
+          report.latent(); // The wrong architecture causes a failure only once a pod is scheduled on an unsupported node.
         }
         return;
       }

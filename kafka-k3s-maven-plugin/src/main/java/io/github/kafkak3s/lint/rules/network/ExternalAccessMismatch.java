@@ -138,8 +138,8 @@ public final class ExternalAccessMismatch implements LintRule {
    */
   static List<ExternalAccess> forClients(ManifestModel bundle, List<Route> routes, KafkaNode node) {
     List<ExternalAccess> all = ExternalAccess.to(bundle, routes, node);
-    // A hostPort may be meant for peers or left over from a conversion tool, so it counts only if
-    // no external host is advertised.
+    // A hostPort may be meant for other brokers or be left over from a conversion tool. It
+    // therefore counts as external access only if no listener advertises an external host.
     boolean isHostless = !node.workload().isOnHostNetwork()
         && all.stream()
             .map(ExternalAccess::listener)
@@ -245,7 +245,8 @@ public final class ExternalAccessMismatch implements LintRule {
       }
       return;
     }
-    // A router or load balancer outside the bundle may forward a deliberately chosen port.
+    // If the advertised port looks deliberately chosen, a router or load balancer outside these
+    // manifests may forward it, so the finding is only a warning.
     boolean isChosen = access.type() == ExternalAccess.Type.NODE_PORT
         && (address.port() != listener.bind().port()
             || address.host().endsWith(".docker.internal"));
@@ -306,8 +307,8 @@ public final class ExternalAccessMismatch implements LintRule {
   }
 
   /**
-   * Returns whether external clients may be able to use any listener that the Service or route
-   * exposes. Its other ports may be meant for peers.
+   * Returns whether external clients may be able to use at least one listener that the Service or
+   * route exposes. One is enough, because the remaining ports may be meant for other brokers.
    */
   private static boolean mayBeUsed(
       ManifestModel bundle, KafkaNode node, ExternalAccess access, List<ExternalAccess> accesses) {
@@ -318,8 +319,8 @@ public final class ExternalAccessMismatch implements LintRule {
 
   /**
    * Returns whether a listener's advertised address may work for external clients. Also returns
-   * true for localhost on an inter-broker listener, which KK5002 reports, as it does bare pod
-   * names.
+   * true if an inter-broker listener is advertised as localhost, because KK5002 already reports
+   * that address, as well as bare pod names.
    */
   private static boolean mayBeUsed(ManifestModel bundle, KafkaNode node, NodeListener listener) {
     if (node.advertisesOwnName(listener)) {

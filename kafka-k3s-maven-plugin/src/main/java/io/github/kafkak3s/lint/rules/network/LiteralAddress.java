@@ -56,9 +56,9 @@ public final class LiteralAddress implements LintRule {
   }
 
   /**
-   * Returns whether the manifests assign an IP address statically. A Service does so in
-   * {@code clusterIP}, {@code loadBalancerIP}, {@code externalIPs} or an annotation (MetalLB,
-   * Cilium, kube-vip); so can a custom resource (IPAddressPool, Gateway).
+   * Returns whether the manifests assign an IP address statically. The address may appear in a
+   * Service ({@code clusterIP}, {@code loadBalancerIP}, {@code externalIPs}, or an annotation for
+   * MetalLB, Cilium or kube-vip) or in a custom resource such as an IPAddressPool or Gateway.
    */
   private static boolean isAssigned(ManifestModel bundle, String host) {
     for (K8sObject object : bundle.set().objects()) {

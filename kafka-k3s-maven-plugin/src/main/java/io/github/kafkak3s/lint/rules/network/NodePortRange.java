@@ -53,7 +53,7 @@ public final class NodePortRange implements LintRule {
             continue;
           }
           Optional<ExternalAccess> other = otherPort(listener, port, accesses);
-          // KK5017 covers localhost.
+          // Skip listeners that are advertised as localhost, because KK5017 reports them.
           if (other.isPresent() && !listener.isAdvertisedAsLocalhost()) {
             report(broker, other.get(), reporter);
           } else if (names.contains(listener.name()) && !opened.contains(port)) {
@@ -144,7 +144,8 @@ public final class NodePortRange implements LintRule {
   }
 
   /**
-   * Reports a broker that advertises a node port which no Service opens, unlike the other brokers.
+   * Reports a broker whose advertised node port is not opened by any Service, although a node port
+   * exposes the same listener on other brokers.
    */
   private static void reportMissingService(
       KafkaNode broker, NodeListener listener, int port, Reporter reporter) {

@@ -7,8 +7,8 @@ import io.github.kafkak3s.manifests.nodes.Readiness;
 import io.github.kafkak3s.manifests.objects.Service;
 
 /**
- * KK5001: reports pods that need each other's DNS names to become ready, while their Service
- * publishes those names only for ready pods.
+ * KK5001: reports a startup deadlock in which pods need each other's DNS names to become ready, but
+ * the Service publishes DNS names only for ready pods.
  */
 public final class PeersNotPublished implements TemplateRule {
   @Override

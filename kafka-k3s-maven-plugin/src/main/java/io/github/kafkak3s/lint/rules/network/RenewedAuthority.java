@@ -12,8 +12,9 @@ import java.util.Optional;
 import java.util.Set;
 
 /**
- * Reports a root CA that cert-manager replaces while clients still trust it. An intermediate CA may
- * change, because Kafka sends it along with its own certificate.
+ * Reports a root CA that cert-manager replaces while clients still trust the old CA. Replacing an
+ * intermediate CA is harmless, because Kafka sends the intermediate certificate together with the
+ * server certificate.
  */
 final class RenewedAuthority {
   private RenewedAuthority() {}
@@ -26,7 +27,8 @@ final class RenewedAuthority {
   private static void check(K8sObject root, Reporter reporter) {
     String help = "set duration: 87600h and privateKey: {rotationPolicy: Never}";
     String duration = root.node().textAt("spec", "duration");
-    // Always is the default since cert-manager 1.18.
+    // Since cert-manager 1.18, rotationPolicy defaults to Always, so an unset policy also replaces
+    // the key.
     if (!root.node().textAt("spec", "privateKey", "rotationPolicy").equals("Never")) {
       reporter
           .at(
@@ -78,7 +80,8 @@ final class RenewedAuthority {
         .flatMap(secret -> objects.stream()
             .filter(each -> each.is("Certificate"))
             .filter(each -> each.node().textAt("spec", "secretName").equals(secret))
-            // A ClusterIssuer reads its Secret from a namespace that cert-manager's flags set.
+            // For a ClusterIssuer, accept any namespace: the namespace of its Secret is set by
+            // cert-manager's command-line flags.
             .filter(each -> reference.isClusterIssuer()
                 || K8sObject.maybeSameNamespace(each.namespace(), certificate.namespace()))
             .findFirst());

@@ -109,8 +109,8 @@ public final class ServiceLbPortClash implements LintRule {
   }
 
   /**
-   * Returns whether ServiceLB is known to be in use. Otherwise MetalLB may be installed outside the
-   * bundle.
+   * Returns whether ServiceLB is known to be the load balancer. If the load balancer is unknown,
+   * MetalLB could be installed separately from these manifests.
    */
   private static boolean isCertain(ManifestModel bundle) {
     return bundle.context().isGenerated() || bundle.context().loadBalancer().isPresent();

@@ -12,12 +12,17 @@ import java.util.OptionalLong;
 
 /**
  * KK5020: reports short-lived certificates. Kafka reads its certificate only at startup, so the
- * pods must restart before the old certificate expires. Also reports a CA that does not last.
+ * pods must restart before the old certificate expires. Also reports a root CA that expires soon or
+ * gets a new key at each renewal.
  */
 public final class ShortCertificate implements LintRule {
   private static final long DAY = 24 * 3600;
 
-  /** Kafka has a new release every four months, and each upgrade restarts the pods. */
+  /**
+   * The minimum time, in seconds, that the old certificate should stay valid after a renewal. Kafka
+   * has a new release every four months, and each upgrade restarts the pods, which loads the
+   * renewed certificate.
+   */
   private static final long MIN_OVERLAP = 120 * DAY;
 
   /**

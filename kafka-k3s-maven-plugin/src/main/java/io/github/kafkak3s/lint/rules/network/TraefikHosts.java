@@ -44,7 +44,10 @@ final class TraefikHosts {
     }
   }
 
-  /** Traefik prefers HTTPS hosts to TCP routes. Since 3.7, that includes wildcard hosts. */
+  /**
+   * Reports an Ingress host that takes precedence over a Kafka TCP route. Traefik matches HTTPS
+   * hosts before TCP routes, and since Traefik 3.7 this includes wildcard hosts.
+   */
   private static void checkIngress(
       K8sObject object, List<String> hosts, K8sObject ingress, Reporter reporter) {
     for (YamlNode rule : ingress.node().itemsAt("spec", "rules")) {

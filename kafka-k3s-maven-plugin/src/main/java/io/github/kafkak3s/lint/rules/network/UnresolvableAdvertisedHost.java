@@ -323,7 +323,8 @@ public final class UnresolvableAdvertisedHost implements LintRule {
     if (target.pod().isPresent()) {
       return Problem.error("but the pod is in namespace " + target.pod().get().namespace());
     }
-    // A Service outside the bundle may provide the name.
+    // Report only a warning, because a Service that is defined outside these manifests may provide
+    // the host name.
     return target.refersTo(node.workload())
         ? Problem.warning("but the Service %s is only in namespace %s"
             .formatted(target.service().get().name(), node.namespace()))
@@ -365,9 +366,9 @@ public final class UnresolvableAdvertisedHost implements LintRule {
   }
 
   /**
-   * Returns the problem with a host name that the bundle does not define, if any. If the listener
-   * has no external access, the name cannot be a host on the local network; it is often a leftover
-   * Docker container name.
+   * Returns the problem, if any, with an advertised host name that the manifests do not define. On
+   * a listener without external access, such a name cannot refer to a host on the local network and
+   * is often a leftover Docker container name.
    */
   private static Optional<Problem> unknownHost(
       ManifestModel bundle, KafkaNode node, NodeListener listener, String host) {

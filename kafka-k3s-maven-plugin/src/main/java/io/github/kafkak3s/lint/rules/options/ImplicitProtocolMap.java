@@ -8,8 +8,8 @@ import io.github.kafkak3s.manifests.nodes.Options;
 import java.util.List;
 
 /**
- * KK3005: reports a missing {@code listener.security.protocol.map}. Kafka derives the controller
- * listener's protocol only as long as no map is set.
+ * KK3005: reports a missing {@code listener.security.protocol.map}. Kafka defaults the controller
+ * listener to PLAINTEXT only while that map is unset.
  */
 public final class ImplicitProtocolMap implements NodeRule {
   private static final String MAP = "listener.security.protocol.map";

@@ -44,7 +44,8 @@ public final class InvalidOptionValue implements LintRule {
       }
       for (NodeOption setting : node.declared().all()) {
         Optional<String> problem = problem(setting, node);
-        // One line may result in a different invalid value for each pod.
+        // Report each source line only once, even if the line produces a different invalid value in
+        // each pod.
         if (problem.isPresent() && reported.add(setting.name() + setting.valuePlace())) {
           reporter
               .at(setting.valuePlace(), setting.name() + ": " + problem.get())

@@ -21,7 +21,8 @@ record KeyStoreCheck(KafkaNode node, Reporter reporter) {
   private static final Pattern PEM = Pattern.compile(".*\\.(?:pem|crt|cer|key)");
 
   void check() {
-    // Entrypoints derive options from variables such as KAFKA_SSL_KEYSTORE_CREDENTIALS.
+    // The image's entrypoint derives key store properties from variables such as
+    // KAFKA_SSL_KEYSTORE_CREDENTIALS, so skip the check if that variable may be set.
     boolean isKnown = node.image().mapsAllKafkaVariables()
         && node.environment().lacks("KAFKA_SSL_KEYSTORE_CREDENTIALS");
     for (NodeListener listener : node.listeners()) {

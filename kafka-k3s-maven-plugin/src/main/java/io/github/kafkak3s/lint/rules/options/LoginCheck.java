@@ -111,8 +111,8 @@ record LoginCheck(KafkaNode node, Reporter reporter) {
   }
 
   /**
-   * Returns whether the JVM may have a JAAS file, because a variable either names one or holds JVM
-   * options with an unknown value.
+   * Returns whether the JVM may have a JAAS file. This is the case if an environment variable names
+   * a JAAS file, or if a variable for JVM options has an unknown value.
    */
   private boolean mayHaveFile() {
     for (Variable variable : node.environment().all()) {

@@ -20,7 +20,8 @@ public final class RemovedOption implements LintRule {
         boolean isLost = option.status().fix().isEmpty();
         Reporter.FindingBuilder report = option.report(reporter);
         if (option.setting().isFromVariable() && option.setting().name().equals("port")) {
-          // If the variable were simply removed, a Service named kafka would inject it again.
+          // Do not advise removing KAFKA_PORT alone: Kubernetes would inject the variable again for
+          // a Service named kafka.
           report.help("use listeners, and set enableServiceLinks: false in the pod template");
         }
         (isLost ? report.latent() : report).consequence("Kafka ignores it");

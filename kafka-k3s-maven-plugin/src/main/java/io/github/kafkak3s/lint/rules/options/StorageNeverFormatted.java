@@ -45,7 +45,8 @@ public final class StorageNeverFormatted implements NodeRule {
     } else if (node.start().by() == KafkaStart.By.COMMAND
         && !target.directories().isEmpty()
         && !node.logDirectories().isEmpty()) {
-      // An image's entrypoint would format the remaining directories itself.
+      // Report this only for a custom start command, because an image's entrypoint would format the
+      // remaining log directories.
       LogDirectory formatted = target.directories().get(0);
       report(
           node,

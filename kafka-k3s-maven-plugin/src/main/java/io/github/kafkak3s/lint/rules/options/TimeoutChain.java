@@ -26,7 +26,8 @@ public final class TimeoutChain implements ClusterRule {
 
   @Override
   public void check(KafkaCluster cluster, Reporter reporter) {
-    // The controllers apply their own value of the session timeout.
+    // Read the session timeout from a controller, because the controllers enforce it with their own
+    // setting.
     List<KafkaNode> controllers = cluster.controllers();
     for (KafkaNode broker : cluster.brokers()) {
       Options options = broker.declared();

@@ -27,8 +27,8 @@ public final class UnsatisfiableReplication implements ClusterRule {
       List.of("default.replication.factor", OFFSETS, TRANSACTIONS, SHARE);
 
   /**
-   * Maps the replication factors of internal topics that many clusters never need to the failure
-   * that occurs if the topic cannot be created.
+   * Maps the replication factor property of each optional internal topic to the failure that occurs
+   * if the topic cannot be created. Many clusters never need these topics.
    */
   private static final Map<String, String> ON_DEMAND = Map.of(
       TRANSACTIONS, "transactional producers time out", SHARE, "share consumers get no records");

@@ -24,7 +24,8 @@ public final class ZooKeeperMode implements ClusterRule {
   private static void report(KafkaNode node, Reporter reporter) {
     NodeOption connect = node.declared().explicit("zookeeper.connect").orElseThrow();
     boolean isOver = node.release().has(Threshold.KRAFT_ONLY);
-    // The entrypoint always formats the disk, which fails without process.roles.
+    // The apache/kafka entrypoint always formats the disk, and formatting fails without
+    // process.roles.
     boolean isFormatted = node.image().isApache() && node.isStartedByImage();
     if (isOver || isFormatted) {
       reporter

@@ -18,7 +18,8 @@ final class ZooKeeperServerId {
   static void check(ManifestModel bundle, Reporter reporter) {
     for (Workload workload : ZooKeeper.usedBy(bundle, bundle.firstNodes())) {
       for (Container container : workload.containers()) {
-        // A command of its own may derive the ID from the variable.
+        // Skip containers with a custom command, because the command may derive a numeric server ID
+        // from the variable.
         if (ZooKeeper.runsIn(container) && container.commandLine().isEmpty()) {
           container.env().stream()
               .filter(entry -> VARIABLES.contains(entry.name()) && isPodName(entry))

@@ -20,8 +20,8 @@ public final class DuplicateNodeId implements WorkloadRule {
   @Override
   public void check(Workload workload, Reporter reporter) {
     Map<Integer, KafkaNode> byId = new HashMap<>();
-    // The model has a single pod for a DaemonSet, but the real DaemonSet runs a pod on every
-    // eligible node.
+    // The lint model represents a DaemonSet as one pod, but a real DaemonSet runs a pod on every
+    // eligible Kubernetes node, so those pods share the node id.
     int hosts = reporter.bundle().context().schedulableNodes().map(List::size).orElse(-1);
     boolean isOnEach = workload.object().is("DaemonSet")
         && (hosts < 0 || hosts > 1)

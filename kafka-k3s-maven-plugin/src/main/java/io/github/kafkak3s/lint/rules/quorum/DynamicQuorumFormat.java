@@ -23,7 +23,10 @@ import java.util.Set;
 public final class DynamicQuorumFormat implements LintRule {
   private static final String DYNAMIC = "controller.quorum.bootstrap.servers";
 
-  /** Available since Kafka 4.2. */
+  /**
+   * The property that lets a controller join the quorum automatically. It is available since Kafka
+   * 4.2.
+   */
   private static final String AUTO_JOIN = "controller.quorum.auto.join.enable";
 
   /**
@@ -209,7 +212,8 @@ public final class DynamicQuorumFormat implements LintRule {
       }
     }
     for (KafkaNode node : cluster.controllers()) {
-      // These controllers may join a quorum of another bundle.
+      // Report nothing if a bootstrap server is outside these manifests, because the controllers
+      // may join a quorum that is defined elsewhere.
       for (String server : node.declared().list(DYNAMIC).orElse(List.of())) {
         if (!bundle.resolve(HostForm.withoutPort(server), cluster).refersToBundle()) {
           return;

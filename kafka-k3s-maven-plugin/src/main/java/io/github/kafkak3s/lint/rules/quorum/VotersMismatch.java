@@ -135,7 +135,8 @@ public final class VotersMismatch implements ClusterRule {
   }
 
   /**
-   * Returns whether a host does not resolve. Pod names whose Service is missing are left to KK5016.
+   * Returns whether a host name does not resolve. Returns false for a pod name whose Service is
+   * missing, because KK5016 reports that case.
    */
   private static boolean isUnknown(ResolvedHost host) {
     return switch (host.kind()) {

@@ -80,8 +80,8 @@ public final class ApiValidation implements LintRule {
   }
 
   /**
-   * Reports a nested subPath in a ConfigMap or Secret volume. Without {@code items}, such a volume
-   * has one file per key and no directories.
+   * Reports a subPath that points into a subdirectory of a ConfigMap or Secret volume. Without
+   * {@code items}, such a volume has one file per key and no directories.
    */
   private static void subPath(Workload workload, YamlMap mount, BiConsumer<Place, String> faults) {
     String path = mount.textAt("subPath");

@@ -79,7 +79,10 @@ record BrokerNames(ManifestModel bundle, boolean mayHaveMoreServices) {
     }
   }
 
-  /** Reports a value that Kafka's clients cannot parse. An application may clean it up first. */
+  /**
+   * Reports a bootstrap servers value that Kafka's clients cannot parse. The finding is only a
+   * warning, because the application may clean up the value before using it.
+   */
   private void checkSpelling(Workload client, BrokerAddress address, Reporter reporter) {
     Stream.of(Misspelling.values())
         .filter(each ->
@@ -98,8 +101,8 @@ record BrokerNames(ManifestModel bundle, boolean mayHaveMoreServices) {
   }
 
   /**
-   * Reports a Schema Registry with no usable bootstrap server. It skips every server whose scheme
-   * is not its security protocol.
+   * Reports a Schema Registry that has no usable bootstrap server. Schema Registry ignores every
+   * server whose URL scheme differs from the configured security protocol.
    */
   private void checkSchemaRegistry(Workload client, Reporter reporter) {
     if (client.containers().size() != 1
@@ -142,7 +145,8 @@ record BrokerNames(ManifestModel bundle, boolean mayHaveMoreServices) {
               address -> fault(client, dns.apply(address.host()), isAlone, address.port()).stream())
           .toList();
       BrokerAddress first = list.get(0);
-      // One valid address is enough.
+      // A client needs only one working bootstrap address, so report the list only if every address
+      // in it is invalid.
       if (faults.size() == list.size()
           && !(isServed
               && (first.use() == BrokerAddress.Use.CONFIG_MAP

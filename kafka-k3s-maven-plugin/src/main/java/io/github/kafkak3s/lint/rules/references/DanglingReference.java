@@ -98,7 +98,8 @@ public final class DanglingReference implements LintRule {
     boolean isSaidBefore =
         reference.use() == Reference.Use.FILES && reference.key().isPresent();
     if (!isElsewhere && !isSaidBefore) {
-      // If a host name under this Service is used, KK5016 reports it.
+      // A single Kafka node has no peers that need the Service for DNS names. If a host name under
+      // the Service is used anyway, KK5016 reports it.
       boolean hasNoPeers = reference.use() == Reference.Use.PEERS && bundle.isOneNode();
       boolean isOfCluster = reference.use() == Reference.Use.STORAGE_CLASS
           && new StorageClass(reference.name(), Optional.empty()).isLikelyPreinstalled();
@@ -154,9 +155,9 @@ public final class DanglingReference implements LintRule {
   }
 
   /**
-   * Returns whether a reference is probably a typo for an object in the bundle. This is always
-   * assumed for generated bundles, which contain every object that kafka.yaml does not name as
-   * external.
+   * Returns whether a reference is probably a typo for an object in the bundle. In a generated
+   * bundle, a missing object is always treated as a typo, because the generator creates every
+   * object that kafka.yaml does not declare as external.
    */
   private static boolean isMisspelt(Reference reference, ManifestModel bundle) {
     List<String> names =

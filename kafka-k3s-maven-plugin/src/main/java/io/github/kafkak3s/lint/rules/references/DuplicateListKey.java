@@ -19,7 +19,7 @@ import java.util.stream.Collectors;
  * ({@code x-kubernetes-list-map-keys} in the Kubernetes OpenAPI schema).
  */
 public final class DuplicateListKey implements LintRule {
-  /** The effect of a duplicate. */
+  /** The consequence of a duplicate key in a Kubernetes list. */
   private enum Effect {
     LAST_USED(
         "kubectl apply uses the last one; server-side apply (Flux, Argo CD on request) rejects the"
@@ -110,7 +110,8 @@ public final class DuplicateListKey implements LintRule {
   }
 
   private static String key(YamlNode item, String[] keys) {
-    // Only tolerations may omit their first key field.
+    // Skip an item that lacks its first key field. Tolerations are the exception, because their key
+    // field is optional.
     if (keys.length < 3 && item.textAt(keys[0]).isEmpty()) {
       return "";
     }

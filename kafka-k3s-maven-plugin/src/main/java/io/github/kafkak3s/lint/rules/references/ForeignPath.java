@@ -25,7 +25,10 @@ record ForeignPath(Container container, Reporter reporter) {
     }
   }
 
-  /** Checks the command, arguments, probes and hooks as they are written. */
+  /**
+   * Checks the literal text of the container's command, arguments, probes and lifecycle hooks for
+   * unknown tools and paths.
+   */
   void check() {
     UnknownTool.of(container).ifPresent(this::report);
     for (YamlScalar word : container.commandLine()) {

@@ -87,7 +87,7 @@ final class ManifestValues {
 
   private static Optional<String> numberOrText(String name, String text) {
     if (name.equals("targetPort") && text.isEmpty()) {
-      return Optional.empty(); // The API server treats this like 0 and uses the value of port.
+      return Optional.empty(); // The API server treats an empty targetPort like 0 and defaults it to the Service's port.
     }
     if (name.equals("port") || name.equals("targetPort")) {
       return Names.portName(text).map(fault -> "not a port name: " + fault);

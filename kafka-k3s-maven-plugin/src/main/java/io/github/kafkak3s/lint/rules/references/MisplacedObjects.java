@@ -11,9 +11,10 @@ import java.util.Optional;
 import java.util.Set;
 
 /**
- * Finds objects that no workload uses in their own namespace, and that a reference from another
- * namespace probably intends. Copies that belong to another environment are excluded, because they
- * are used there. The index is built lazily.
+ * Finds objects that are probably in the wrong namespace: no workload in the object's namespace
+ * uses the object, but a workload in another namespace refers to its name. A same-named object of
+ * another environment is not misplaced, because that environment uses it. The index is built on
+ * first use.
  */
 final class MisplacedObjects {
   private final ManifestModel bundle;

@@ -283,8 +283,8 @@ public final class MissingPath implements LintRule {
     Optional<YamlMap> volume = node.workload().volume(mount.volume());
     boolean isOfKeys = volume.isPresent()
         && (volume.get().at("configMap") != null || volume.get().at("secret") != null);
-    // The volume holds files that an init container copied, and Kafka's config file is not among
-    // them.
+    // True if the volume holds only files that an init container copied, and Kafka's config file is
+    // not one of those files.
     boolean isOfCopies = mount.readOnly()
         && node.start().configPath().equals(Optional.of(path))
         && node.started().readText().isEmpty()

@@ -92,8 +92,9 @@ public final class NotUnderstood implements LintRule {
   }
 
   /**
-   * Reports brokers that a kustomization adds or changes in an unsupported way, so that their
-   * applied form is not checked. Returns the source locations that were reported.
+   * Reports brokers that a kustomization adds or changes with a feature that lint does not support,
+   * because lint cannot check the resulting manifests. Returns the source locations that were
+   * reported.
    */
   private static Set<Place> brokers(ManifestModel bundle, Reporter reporter) {
     Set<Place> reported = new HashSet<>();

@@ -54,9 +54,9 @@ public final class OpenPorts {
   }
 
   /**
-   * Returns whether a port is certainly not opened by Kafka, a Java agent or a sidecar. That is the
-   * case if no property, variable or command mentions it, apart from addresses that Kafka connects
-   * to or advertises.
+   * Returns whether a port is certainly not opened by Kafka, a Java agent or a sidecar. This
+   * requires that no property, variable or command mentions the port number. Mentions in addresses
+   * that Kafka connects to or advertises do not count.
    */
   public static boolean neverOpens(KafkaNode node, int port) {
     if (!node.declared().complete()

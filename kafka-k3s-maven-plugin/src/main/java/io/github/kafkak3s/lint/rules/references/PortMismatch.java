@@ -74,7 +74,8 @@ public final class PortMismatch implements LintRule {
           reporter);
     }
     for (NetworkPolicy policy : bundle.policies()) {
-      // A policy with an empty selector also applies to pods outside the bundle.
+      // Skip a NetworkPolicy with an empty selector, because it also applies to pods outside these
+      // manifests, whose ports are unknown.
       if (!policy.selector().isEmpty()) {
         policy(bundle, policy, reporter);
       }
@@ -98,7 +99,7 @@ public final class PortMismatch implements LintRule {
         if (MONITORING
             .matcher(service.name() + " " + port.node().textAt("name"))
             .find()) {
-          report.latent(); // Kafka clients do not need a monitoring port.
+          report.latent(); // A wrong monitoring port does not affect Kafka clients, so mark the finding as latent.
         }
       }
     }

@@ -37,8 +37,8 @@ public final class SecretNotBase64 implements LintRule {
   }
 
   /**
-   * Returns the data entries to check. Secrets that SOPS or the Argo CD Vault plugin rewrites
-   * before they are applied have none.
+   * Returns the data entries of a Secret that must be valid base64. Returns no entries if SOPS or
+   * the Argo CD Vault plugin rewrites the Secret before it is applied.
    */
   private static Collection<YamlMap.Entry> checked(K8sObject secret) {
     boolean isApplied = secret.group().isEmpty()

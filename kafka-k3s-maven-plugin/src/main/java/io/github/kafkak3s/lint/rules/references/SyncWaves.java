@@ -16,8 +16,9 @@ import java.util.Optional;
 import java.util.Set;
 
 /**
- * Reports objects that Argo CD applies only after something that needs them. Argo CD starts a wave
- * when all objects of the previous wave are healthy, so the first sync never ends.
+ * Reports objects that Argo CD applies in a later sync wave than an object that depends on them.
+ * Argo CD starts a wave only when all objects of the previous wave are healthy, so the first sync
+ * never finishes.
  */
 record SyncWaves(ManifestModel bundle, Reporter reporter) {
   private static final String WAVE = "argocd.argoproj.io/sync-wave";
@@ -26,7 +27,10 @@ record SyncWaves(ManifestModel bundle, Reporter reporter) {
 
   /** The position of an object in a sync: its phase, then its wave in that phase. */
   private record Step(String phase, int wave) {
-    /** Returns empty if the object is not part of an ordinary sync, or is a Helm hook. */
+    /**
+     * Returns the sync phase and wave of an object, or empty if the object is a Helm hook or is not
+     * part of an ordinary sync.
+     */
     static Optional<Step> of(K8sObject object) {
       Map<String, String> annotations = object.annotations();
       String phase = annotations.getOrDefault(HOOK, "Sync");

@@ -68,7 +68,10 @@ public final class WrongManifestType implements LintRule {
         .affectsKafka();
   }
 
-  /** A scalar is invalid in a string field only if YAML reads it as another type. */
+  /**
+   * Returns help text for a value of the wrong type. For a scalar in a string field, the text
+   * suggests quotes, because such a scalar is invalid only if YAML parses it as another type.
+   */
   private static String help(YamlNode node, ApiFields.Shape shape) {
     boolean needsString = shape == ApiFields.Shape.TEXT || shape == ApiFields.Shape.BYTES;
     return needsString && node instanceof YamlScalar scalar

@@ -32,8 +32,9 @@ public final class InternalTopicMinIsr implements ClusterRule {
   }
 
   /**
-   * Returns whether the minimum ISR leaves no replica to spare. A single replica with Kafka's
-   * default minimum of 2 is accepted, because Kafka caps the minimum.
+   * Returns whether the minimum ISR is so high that writes cannot tolerate the loss of one replica.
+   * A single replica with Kafka's default minimum ISR of 2 is accepted, because Kafka caps the
+   * minimum ISR at the replication factor.
    */
   private static boolean hasNoSpareReplica(ReplicaCounts counts) {
     return counts.replicas() > 1
@@ -43,7 +44,8 @@ public final class InternalTopicMinIsr implements ClusterRule {
 
   private static void report(
       Reporter reporter, ReplicaCounts counts, boolean isOffsets, int brokers) {
-    // KK3503 reports most topics with one replica in a cluster of several brokers.
+    // With one replica on several brokers, the real problem is the replication factor rather than
+    // the minimum ISR. KK3503 reports most of these topics.
     boolean isShort = counts.replicas() == 1 && brokers > 1;
     Reporter.FindingBuilder report = reporter
         .at(

@@ -16,7 +16,8 @@ public final class MinIsrAboveFactor implements ClusterRule {
   public void check(KafkaCluster cluster, Reporter reporter) {
     boolean isOne = cluster.brokers().size() == 1;
     for (KafkaNode broker : cluster.brokers()) {
-      // KK3503 reports several brokers with the default replication factor of 1.
+      // Skip a cluster of several brokers that leaves the replication factor at its default of 1,
+      // because KK3503 reports that case.
       Optional<ReplicaCounts> counts = ReplicaCounts.ofDefault(broker.declared());
       if (counts.isPresent() && (counts.get().factor().isWritten() || isOne)) {
         check(counts.get(), broker, cluster.brokers().size(), reporter);

@@ -7,8 +7,8 @@ import io.github.kafkak3s.manifests.ManifestModel;
 import io.github.kafkak3s.manifests.nodes.KafkaCluster;
 
 /**
- * KK3507: reports a {@code min.insync.replicas} whose later edits have no effect. With eligible
- * leader replicas (KIP-966), Kafka stores the initial value in the cluster metadata.
+ * KK3507: warns that editing {@code min.insync.replicas} after the first start has no effect. With
+ * eligible leader replicas (KIP-966), Kafka stores the initial value in the cluster metadata.
  */
 public final class MinIsrFrozen implements LintRule {
   @Override

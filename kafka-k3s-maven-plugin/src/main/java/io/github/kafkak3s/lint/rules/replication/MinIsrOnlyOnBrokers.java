@@ -58,8 +58,8 @@ public final class MinIsrOnlyOnBrokers implements ClusterRule {
         .related(fact.keyPlace(), "the brokers' value")
         .consequence(consequence(option))
         .help("set " + option + " to the same value on controllers and brokers");
-    // A wrong replication factor is a present problem: topics may get a single replica, as in
-    // KK3503.
+    // Do not mark a differing replication factor as latent: topics may already get a single
+    // replica, as in KK3503.
     if (!option.equals(ReplicaCounts.DEFAULT_FACTOR) && !option.equals(TIERED)) {
       report.latent();
     }

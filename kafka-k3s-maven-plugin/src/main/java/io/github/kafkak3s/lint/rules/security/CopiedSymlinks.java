@@ -32,8 +32,8 @@ public final class CopiedSymlinks implements TemplateRule {
   }
 
   /**
-   * Returns whether a source path is a symbolic link. Copying the whole volume is safe, because it
-   * includes the link targets.
+   * Returns whether a copy source is one of the symbolic links in a mounted volume. Returns false
+   * for the volume's root, because copying the whole volume also copies the link targets.
    */
   private static boolean isLink(KafkaNode node, Mount mount, Word source) {
     String path = source.text().known().orElse("");

@@ -44,7 +44,8 @@ public final class KeyInConfigMap implements LintRule {
         if (fact.isWritten() && (isKeys || fact.name().endsWith("ssl.truststore.location"))) {
           configMap(node, fact)
 
-              // ConfigMaps of the bundle are checked above.
+              // Skip ConfigMaps that the manifests define, because the first loop has already
+              // checked their content.
               .filter(
                   name -> bundle.set().find("ConfigMap", node.namespace(), name).isEmpty())
               .ifPresent(name -> report(

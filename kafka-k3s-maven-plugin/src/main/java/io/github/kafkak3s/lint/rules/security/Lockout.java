@@ -20,8 +20,8 @@ public final class Lockout implements LintRule {
 
   @Override
   public void check(ManifestModel bundle, Reporter reporter) {
-    // ACLs added by a script may admit brokers, but not controllers, which must start before the
-    // script can run.
+    // A script that adds ACLs may grant access to brokers. It cannot help controllers, because they
+    // must be running before the script can run.
     boolean hasAcls = bundle.hasScriptWith("kafka-acls", "--add");
     for (KafkaCluster cluster : bundle.clusters()) {
       for (KafkaNode node : cluster.nodes()) {
@@ -38,7 +38,8 @@ public final class Lockout implements LintRule {
         && authorizer.get().value().orElse("").trim().equals(STANDARD)
         && deniesByDefault(node)) {
       for (PeerListener peer : PeerListener.of(node)) {
-        // A single broker has no followers, but registers with its controller.
+        // A single broker has no followers to authorize, but it must still be authorized to
+        // register on the controller listener.
         if (peer.listener().isController()) {
           String quorum = cluster.controllers().size() > 1 ? "the quorum never forms, and " : "";
           check(peer, authorizer.get(), quorum + "no broker can register", reporter);

@@ -58,7 +58,8 @@ public final class OpenListener implements LintRule {
       NodeListener open,
       NodeListener secured,
       Reporter reporter) {
-    // A NetworkPolicy should keep clients away from the inter-broker listener (KK5005).
+    // Do not report an inter-broker listener without external access, because a NetworkPolicy
+    // should keep clients away from it (see KK5005).
     boolean isForPeers = node.isBetweenBrokers(open);
     if (access.isEmpty() && isForPeers) {
       return;

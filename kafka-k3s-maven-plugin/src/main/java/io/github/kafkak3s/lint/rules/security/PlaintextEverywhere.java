@@ -48,8 +48,8 @@ public final class PlaintextEverywhere implements ClusterRule {
     }
     Place place = node.declared().withDefaults("listeners").orElseThrow().givenAt();
     if (access.isEmpty() && bundle.context().isGenerated()) {
-      // In a generated bundle without external access, this is a legitimate choice and only an
-      // info.
+      // In a generated bundle without external access, disabling authentication is a legitimate
+      // choice, so the severity is only INFO.
       reporter
           .at(
               place,

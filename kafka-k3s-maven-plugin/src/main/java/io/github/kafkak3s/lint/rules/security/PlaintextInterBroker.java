@@ -19,7 +19,8 @@ record PlaintextInterBroker(KafkaCluster cluster, Reporter reporter) {
 
   void check() {
     for (KafkaNode node : cluster.nodes()) {
-      // All pods of a template have the same users.
+      // Check only the first pod of each workload, because all pods of a workload have the same
+      // SASL users.
       for (PeerListener peer :
           node.index() == 0 ? PeerListener.of(node) : List.<PeerListener>of()) {
         boolean isPlain = peer.listener().isSasl()

@@ -75,8 +75,8 @@ public final class SealedScope implements LintRule {
   }
 
   /**
-   * Reports a resource whose Secret would satisfy an unresolved reference, except for its namespace
-   * or target name.
+   * Reports a resource that would create a Secret that a workload is missing, but creates the
+   * Secret in the wrong namespace or under the wrong name.
    */
   private static void checkNearMatch(
       Workload workload, Reference reference, SecretSource source, Reporter reporter) {

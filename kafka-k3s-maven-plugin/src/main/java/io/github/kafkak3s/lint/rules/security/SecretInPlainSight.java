@@ -30,7 +30,10 @@ public final class SecretInPlainSight implements LintRule {
   /** The placeholder that an init container in Bitnami's charts replaces with the real password. */
   private static final String REPLACED = "password-placeholder";
 
-  /** Matches settings that concern Kafka, since other programs may hold Kafka credentials too. */
+  /**
+   * Matches text that mentions Kafka or SASL. It identifies Kafka credentials even in the settings
+   * of other programs.
+   */
   private static final Pattern KAFKA = Pattern.compile("(?i)kafka|sasl\\.");
 
   private static final Set<String> NO_PASSWORDS = Set.of("true", "false", "null", "none");

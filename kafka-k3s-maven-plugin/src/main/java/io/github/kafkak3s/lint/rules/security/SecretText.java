@@ -43,7 +43,8 @@ record SecretText(String key, Place place, String written, String text) {
 
   /** Returns whether the value is a private key or a key store. */
   boolean isKey() {
-    // The first bytes of JKS (FE ED FE ED) and of PKCS #12 (an ASN.1 sequence) in base64.
+    // Detect key stores by their base64-encoded first bytes: FE ED FE ED for JKS, or an ASN.1
+    // sequence for PKCS #12.
     boolean isStore = written.startsWith("/u3+7Q")
         || written.startsWith("MII") && (key.endsWith(".p12") || key.endsWith(".pfx"));
     return isPrivateKey(text) || isStore;

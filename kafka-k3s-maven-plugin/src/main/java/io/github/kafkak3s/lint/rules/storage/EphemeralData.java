@@ -33,7 +33,8 @@ public final class EphemeralData implements ClusterRule {
               .consequence("every restart of the pod deletes all replicas of this broker")
               .about(emptied.directory().path()));
       for (LogDirectory directory : broker.logDirectories()) {
-        // A dedicated broker can restore its metadata log; KK6010 reports it.
+        // Skip the metadata directory of a dedicated broker: the broker can restore its metadata
+        // log, and KK6010 reports that directory.
         boolean holdsData = cluster.isSingle() || !LogDirOutsideVolume.isMetadata(directory);
         if (holdsData && !directory.isOnPersistentVolume()) {
           report(reporter, cluster, broker, directory);
@@ -150,8 +151,9 @@ public final class EphemeralData implements ClusterRule {
   }
 
   /**
-   * Returns the kind of PVC to recommend. Only a bare Pod gets a plain PVC, because a Deployment
-   * would start the new broker on the old broker's disk (KK2120).
+   * Returns the kind of PVC to recommend. A plain PVC is recommended only for a bare Pod, because a
+   * Deployment with a plain PVC would start the new broker on a disk that the old broker still uses
+   * (KK2120).
    */
   private static String recommendedClaim(KafkaNode broker) {
     return broker.workload().object().is("Pod")

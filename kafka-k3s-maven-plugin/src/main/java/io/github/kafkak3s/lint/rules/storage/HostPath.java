@@ -15,7 +15,10 @@ import java.util.List;
  * its data behind.
  */
 public final class HostPath implements LintRule {
-  /** Limits the pairwise comparison on very large input. Two pods of each template are checked. */
+  /**
+   * The maximum number of pods to compare pairwise, which keeps the check fast on very large input.
+   * Only the first two pods of each workload are compared.
+   */
   private static final int MAX_PODS = 200;
 
   @Override

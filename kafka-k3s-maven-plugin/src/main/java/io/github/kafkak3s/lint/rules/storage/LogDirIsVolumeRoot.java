@@ -55,7 +55,8 @@ public final class LogDirIsVolumeRoot implements TemplateRule {
           && directory.isVolumeRoot()
           && !isEmpty
           && !removesLostAndFound(node)) {
-        // A non-CSI PersistentVolume in the bundle is usually a manually created directory.
+        // A non-CSI PersistentVolume in the manifests is usually a manually created directory
+        // rather than a block device with lost+found.
         boolean isDisk = isDisk(storageClass)
             && directory.boundVolumes(set.objects(), node.podName()).stream()
                 .allMatch(each -> each.object().node().at("spec", "csi") != null);

@@ -33,8 +33,8 @@ public final class LogDirOutsideVolume implements ClusterRule {
   private static void reportHiddenByImageVolume(
       Reporter reporter, LogDirectory directory, String volume) {
     Mount mount = directory.mount().orElseThrow();
-    // A runtime that ignores VOLUME may already have written to the PVC, so keep the existing
-    // layout.
+    // Suggest a subPath that keeps the existing directory layout, because a container runtime that
+    // ignores the image's VOLUME may already have written data to the PVC.
     String subPath = (mount.subPath() + "/" + volume.substring(mount.path().length()))
         .replaceAll("/+", "/")
         .replaceFirst("^/", "");

@@ -17,7 +17,7 @@ public final class NoFsGroup implements TemplateRule {
   public void check(KafkaNode node, Reporter reporter) {
     String user = node.user().orElse("0");
     if (user.equals("0")) {
-      return; // The user is root or unknown.
+      return; // There is nothing to report if Kafka runs as root or its user is unknown.
     }
     Optional<OwnerChange> change = OwnerChange.of(node);
     Optional<LogDirectory> onNode = node.logDirectories().stream()

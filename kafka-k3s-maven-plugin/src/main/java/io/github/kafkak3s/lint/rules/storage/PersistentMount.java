@@ -16,8 +16,8 @@ record PersistentMount(Mount mount, String displayName) {
   private static final Set<String> SOURCES = Set.of("hostPath", "nfs", "iscsi", "csi");
 
   /**
-   * Matches mount paths that suggest data. A hostPath may instead provide the node's sockets, clock
-   * or certificates.
+   * Matches mount paths that look like Kafka data directories. This excludes hostPath mounts that
+   * only provide the node's sockets, clock or certificates.
    */
   private static final Pattern FOR_DATA = Pattern.compile("(?i)data|kafka-?logs|kafka/?$");
 

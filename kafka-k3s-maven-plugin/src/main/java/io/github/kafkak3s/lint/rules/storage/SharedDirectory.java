@@ -30,7 +30,8 @@ record SharedDirectory(String source, String namespace, String name, String belo
   static List<SharedDirectory> of(KafkaNode node) {
     List<SharedDirectory> shared = new ArrayList<>();
     for (LogDirectory directory : node.logDirectories()) {
-      // The kubelet expands subPathExpr differently for each pod.
+      // A mount with subPathExpr is not shared, because the kubelet expands the expression
+      // differently for each pod.
       Optional<Mount> mount = directory.mount();
       if (mount.isPresent() && mount.get().node().at("subPathExpr") == null) {
         add(node, directory, mount.get(), shared);

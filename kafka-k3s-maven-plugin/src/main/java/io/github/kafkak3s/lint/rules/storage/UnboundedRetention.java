@@ -93,7 +93,8 @@ public final class UnboundedRetention implements LintRule {
             .help("set retention.bytes to the maximum size of a partition");
       }
     }
-    // Any client may create a topic with default settings.
+    // Reserve space for at least one topic with default settings, because any client may create
+    // such a topic.
     long ofDefault = partitions * Math.min(brokers, factor);
     if (bytes > 0 && needed < ofDefault * ((double) bytes + segment)) {
       replicas = Math.max(replicas, ofDefault);

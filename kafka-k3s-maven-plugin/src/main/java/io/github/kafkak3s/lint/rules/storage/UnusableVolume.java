@@ -185,7 +185,10 @@ public final class UnusableVolume implements LintRule {
     }
   }
 
-  /** Ignores the taints that Kubernetes sets itself, for example on an unreachable node. */
+  /**
+   * Returns whether a toleration is for a user-defined NoExecute taint. Taints that Kubernetes sets
+   * itself, for example on an unreachable node, do not count.
+   */
   private static boolean toleratesCustomNoExecuteTaint(YamlNode toleration) {
     String key = toleration.textAt("key");
     return toleration.textAt("effect").equals("NoExecute")
@@ -194,8 +197,8 @@ public final class UnusableVolume implements LintRule {
   }
 
   /**
-   * Checks that a PVC can bind to the volume that its {@code volumeName} names, which is its only
-   * candidate.
+   * Checks that a PVC can bind to the PersistentVolume named in its {@code volumeName} field. Such
+   * a PVC cannot bind to any other volume.
    */
   private static void checkNamedVolume(Claim claim, K8sObject volume, Reporter reporter) {
     if (!(volume.node().at("spec") instanceof YamlMap of)) {

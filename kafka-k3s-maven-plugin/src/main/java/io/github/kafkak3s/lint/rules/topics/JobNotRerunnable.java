@@ -63,9 +63,9 @@ public final class JobNotRerunnable implements LintRule {
   }
 
   /**
-   * Reports a command whose failure the script ignores. If the Job cannot complete until Kafka
-   * responds, the command fails only in unusual cases. Otherwise it can run, and fail unnoticed,
-   * before Kafka is up.
+   * Reports a command whose failure the Job's script ignores. The risk is low if the Job cannot
+   * complete until Kafka responds, because the command then fails only in unusual cases. Otherwise
+   * the command may run before Kafka is up and fail unnoticed.
    */
   private static void reportIgnoredFailure(
       JobScript.IgnoredFailure hidden, JobScript script, Reporter reporter) {
@@ -112,7 +112,8 @@ public final class JobNotRerunnable implements LintRule {
   }
 
   private static void checkTtl(K8sObject job, Reporter reporter) {
-    // A second run of the generated restore Job does nothing, and a kept pod would pin a PVC.
+    // The generated restore Job may have a TTL: running it again does nothing, and keeping its
+    // finished pod would keep a PVC in use.
     boolean isRestore =
         job.node().at("spec", "template", "metadata", "labels", "kafka-k3s/backup") != null;
     if (job.node().at("spec", "ttlSecondsAfterFinished") != null && !isRestore) {

@@ -64,7 +64,8 @@ public class StartConsequences {
       assertStartFails(
           nodes,
           validConfig(nodes).with("controller.quorum.voters", "0@$CONTROLLER:9093"),
-          // 3.9 accepts the entry with the host CONTROLLER and then fails on the unformatted disk.
+          // Kafka 3.9 accepts the voter entry, reading the host as CONTROLLER, and then fails
+          // because the disk is not formatted.
           nodes.isAtLeast("4.0")
               ? "Failed to parse host name from entry 0@$CONTROLLER:9093"
               : "No readable meta.properties files found.");
