@@ -40,7 +40,10 @@ public final class RuntimeJars {
   private static final Map<String, String> MANIFEST_ATTRIBUTES =
       Map.of("node", "Premain-Class: io.github.kafkak3s.node.ReadinessAgent\r\n");
 
-  /** A zip file stores local time, so this gives the same bytes in every time zone. */
+  /**
+   * The timestamp of every jar entry. A zip file stores local time, so a fixed local time gives the
+   * same bytes in every time zone.
+   */
   private static final long ENTRY_TIME = LocalDateTime.of(2000, 1, 1, 0, 0)
       .atZone(ZoneId.systemDefault())
       .toInstant()

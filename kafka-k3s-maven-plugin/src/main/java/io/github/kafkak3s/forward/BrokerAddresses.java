@@ -24,8 +24,8 @@ import org.apache.kafka.common.protocol.ObjectSerializationCache;
 /** Maps brokers to local ports and rewrites the broker addresses in Kafka responses. */
 final class BrokerAddresses {
   /**
-   * An IP address, because {@code localhost} could also resolve to IPv6, which the proxy does not
-   * listen on.
+   * The local address that is advertised to clients. It is an IP address because {@code localhost}
+   * could also resolve to IPv6, which the proxy does not listen on.
    */
   static final String HOST = "127.0.0.1";
 

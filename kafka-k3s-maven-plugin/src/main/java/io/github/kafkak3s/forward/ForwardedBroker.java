@@ -156,7 +156,7 @@ record ForwardedBroker(
     try {
       socket.close();
     } catch (IOException e) {
-      // The socket is no longer needed.
+      // Ignore the failure to close, because the socket is no longer needed.
     }
   }
 }

@@ -165,10 +165,12 @@ public final class LintRun {
     ManifestModel bundle = found.subject().bundle();
     files += bundle.set().texts().size();
     countCauses();
-    // Keys include the bundle's directory, so earlier keys cannot recur.
+    // Forget the finding keys of earlier bundles. A key includes its bundle's directory, so those
+    // keys cannot occur again.
     fingerprints.clear();
     for (ObjectFinding each : found.suppressed()) {
-      // Marks any matching comment outside the bundle as used.
+      // The finding is already suppressed, but this call marks any matching suppression comment
+      // outside the bundle as used.
       outside.covers(each);
       suppressed++;
     }
@@ -284,7 +286,8 @@ public final class LintRun {
       return;
     }
     Severity severity = finding.severity();
-    // Filter only after suppressions and the baseline, so that their entries still count as used.
+    // Drop ignored info findings only after checking suppressions and the baseline, so that
+    // matching suppressions and baseline entries still count as used.
     if (severity == Severity.INFO
         && decision.isEmpty()
         && (settings.ignoredInfos().contains(finding.rule().id())
@@ -315,7 +318,8 @@ public final class LintRun {
   }
 
   /**
-   * Stale output cannot be baselined, because the checked manifests must match the committed files.
+   * Returns whether a finding may be recorded in the baseline. Findings about stale generated
+   * output may not, because the checked manifests must match the committed files.
    */
   private static boolean isForBaseline(Finding finding) {
     return !finding.rule().equals(InputRules.STALE_OUTPUT);

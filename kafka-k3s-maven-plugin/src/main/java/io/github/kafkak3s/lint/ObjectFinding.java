@@ -59,7 +59,10 @@ record ObjectFinding(
     return first.orElse(this);
   }
 
-  /** Returns a copy that suppressions and baselines identify by the given finding. */
+  /**
+   * Returns a copy of this finding that is matched against suppressions and baselines as if it were
+   * the given finding.
+   */
   ObjectFinding identifiedBy(ObjectFinding other) {
     boolean isFirst = place.equals(other.place) && about.equals(other.about);
     return new ObjectFinding(
@@ -87,8 +90,8 @@ record ObjectFinding(
   }
 
   /**
-   * Returns a key of rule, location and message, with names changed by Kustomize reverted to their
-   * source form.
+   * Returns a deduplication key that consists of the rule, location and message. Object names and
+   * namespaces that Kustomize changed are replaced by their original values in the message.
    */
   String withoutNames() {
     int end = finding.message().lastIndexOf(BUILT);
@@ -129,8 +132,9 @@ record ObjectFinding(
   }
 
   /**
-   * Returns the Service label of the finding's host if it has the form {@code <pod>.<service>} or
-   * {@code <pod>.<service>.<namespace>.svc…}. Returns an empty string for any other host.
+   * Returns the Service name within the finding's host name, if the host has the form {@code
+   * <pod>.<service>} or {@code <pod>.<service>.<namespace>.svc…}. Returns an empty string for any
+   * other host.
    */
   Object serviceKey() {
     List<String> labels = List.of(host.split("\\."));

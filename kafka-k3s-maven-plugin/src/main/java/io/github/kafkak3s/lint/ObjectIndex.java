@@ -59,7 +59,7 @@ final class ObjectIndex {
     for (K8sObject kustomization : manifests.kustomizations()) {
       add(kustomization);
     }
-    // Attribute each overlay value to the object that it is patched into.
+    // Index each value that a Kustomize overlay sets under the object that the overlay patches.
     if (!manifests.kustomized().changed().isEmpty()) {
       for (K8sObject kustomization : manifests.kustomizations()) {
         kustomizations.put(kustomization.file(), kustomization);
@@ -175,7 +175,7 @@ final class ObjectIndex {
     Comparator<Part> order = Comparator.comparing((Part part) -> part.object().equals(checked))
         .thenComparing(part -> words.contains(part.object().displayName() + " "))
         .thenComparing(part -> !isUnrelated.test(Optional.of(part.object())));
-    // All lines of a block scalar share the scalar's pointer.
+    // Match by JSON pointer, because all lines of a block scalar share the scalar's pointer.
     return last.getValue().stream()
         .filter(part -> part.place().pointer().equals(place.pointer()))
         .reduce((one, later) -> order.compare(one, later) > 0 ? one : later)

@@ -17,7 +17,10 @@ public record Precedence(String ruleId, Where where) {
     OBJECT,
     /** Any objects that belong to the same Kafka cluster. */
     CLUSTER,
-    /** Host names under the same Service. If the Service is missing, none of them resolves. */
+    /**
+     * Findings overlap if their host names belong to the same Service, because none of those names
+     * resolves if the Service is missing.
+     */
     SERVICE
   }
 

@@ -61,7 +61,8 @@ final class StartBlockers {
    */
   private Set<Workload> affected(KafkaCluster cluster, Set<Impact> impacts, Set<String> ids) {
     Set<Workload> affected = new LinkedHashSet<>();
-    // Kafka stops with its ZooKeeper. If that has several workloads, a majority may remain.
+    // Kafka stops when its ZooKeeper stops. If ZooKeeper runs as several workloads, a majority may
+    // survive the failure of one workload.
     List<Workload> zooKeeper = ZooKeeper.usedBy(found.subject().bundle(), cluster.nodes());
     for (ObjectFinding each : found.findings()) {
       Finding finding = each.finding();
@@ -88,7 +89,7 @@ final class StartBlockers {
           .anyMatch(deployer -> deployer.object().equals(object));
     }
     if (object.is("NetworkPolicy")) {
-      // A policy that the API server rejects blocks nothing.
+      // A NetworkPolicy that the API server rejects does not block any traffic.
       return impact != Impact.REJECTED
           && found.subject().bundle().policiesOf(workload).stream()
               .anyMatch(policy -> policy.object().equals(object));

@@ -70,7 +70,8 @@ final class Suppressions {
     if (set.workloads().isEmpty()) {
       shared.addAll(set.texts().keySet());
     }
-    // Unlisted files are not linted, so their suppressions cannot be judged unused.
+    // Files that no kustomization lists are not linted, so their suppressions must not be reported
+    // as unused.
     set.kustomized().unlisted().forEach(object -> shared.add(object.file()));
     for (K8sObject object : set.written()) {
       addAnnotation(object);
@@ -160,7 +161,8 @@ final class Suppressions {
       return false;
     }
     Set<Object> subjects = new HashSet<>();
-    // A copied manifest keeps its comments but its findings point to the original, so check both.
+    // When a manifest is copied into the bundle, its suppression comments are in the copy but its
+    // findings point to the original file, so check both locations.
     subjects.add(Line.of(found.finding().place()));
     subjects.add(Line.of(found.place()));
     if (found.first().isPresent()) {

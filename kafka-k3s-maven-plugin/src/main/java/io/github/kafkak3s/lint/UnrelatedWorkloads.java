@@ -24,10 +24,10 @@ import java.util.regex.Pattern;
 
 /**
  * The objects in a bundle that are unrelated to Kafka. A workload is unrelated if it runs neither
- * Kafka nor its tools and no Kafka node connects to it; so are the objects that only such workloads
- * use. Findings about them are reported only if marked with
- * {@link Reporter.FindingBuilder#affectsKafka}. ZooKeeper counts as unrelated, except for findings
- * that stop it or lose its data.
+ * Kafka nor Kafka's tools and no Kafka node connects to it. Objects that only unrelated workloads
+ * use are also unrelated. Findings about unrelated objects are reported only if marked with {@link
+ * Reporter.FindingBuilder#affectsKafka}. ZooKeeper counts as unrelated, except for findings that
+ * stop ZooKeeper or lose its data.
  */
 final class UnrelatedWorkloads {
   private static final Pattern NOT_HOST = Pattern.compile("[^A-Za-z0-9.-]+");
@@ -92,7 +92,8 @@ final class UnrelatedWorkloads {
     if (runsKafka || workload.containers().stream().anyMatch(ZooKeeper::runsIn)) {
       return runsKafka;
     }
-    // Kafka in an unsupported image may not have been recognized.
+    // If no Kafka node was detected, a workload with kafka in its name may run Kafka from an
+    // unsupported image.
     boolean mayBeKafka = bundle.nodes().isEmpty() && workload.object().name().contains("kafka");
     return mayBeKafka
         || workload.allContainers().stream().anyMatch(UnrelatedWorkloads::hasTools)

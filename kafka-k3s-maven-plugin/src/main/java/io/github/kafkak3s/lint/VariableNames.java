@@ -45,7 +45,8 @@ final class VariableNames {
   private String name(String option) {
     Optional<NodeOption> written = node.orElseThrow().declared().explicit(option);
     if (written.isPresent()) {
-      // An image may accept two variable names for a property, so use the one in effect.
+      // An image may accept two environment variable names for one property, so use the variable
+      // that the manifest sets.
       return written.get().isFromVariable()
           ? written.get().variable().orElseThrow().name()
           : option;

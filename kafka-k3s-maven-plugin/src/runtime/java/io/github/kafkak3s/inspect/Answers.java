@@ -34,7 +34,10 @@ import org.apache.kafka.common.errors.UnknownTopicOrPartitionException;
 final class Answers {
   private static final String MIN_ISR = "min.insync.replicas";
 
-  /** The timeout for a broker that has just failed. Healthy brokers respond immediately. */
+  /**
+   * The timeout for requests that may go to a broker that has just failed. Healthy brokers respond
+   * immediately.
+   */
   private static final int PATIENCE_MILLIS = 5_000;
 
   private final Admin admin;
@@ -112,7 +115,10 @@ final class Answers {
     return existing;
   }
 
-  /** Returns no eligible leader replicas with clients older than 3.8, which lack that API. */
+  /**
+   * Returns the ids of a partition's eligible leader replicas. The result is empty with Kafka
+   * clients older than 3.8, which lack that API.
+   */
   private static String eligible(TopicPartitionInfo partition) {
     try {
       return partition.elr() == null ? "" : ids(partition.elr());
@@ -121,7 +127,10 @@ final class Answers {
     }
   }
 
-  /** Returns a topic's own configs, and the minimum ISR size wherever that is set. */
+  /**
+   * Returns the configs that are overridden on a topic, plus {@code min.insync.replicas} even if
+   * the topic inherits it.
+   */
   private static String overrides(Config config) {
     return config.entries().stream()
         .filter(entry ->
@@ -130,7 +139,10 @@ final class Answers {
         .collect(Collectors.joining(","));
   }
 
-  /** Omits brokers that are not replicas, because the controller may be ahead of the broker. */
+  /**
+   * Returns the given broker ids as a comma-separated list. Brokers that are not replicas of the
+   * partition are omitted, because the controller's metadata may be newer than the broker's.
+   */
   private static String ids(TopicPartitionInfo partition, List<Integer> brokers) {
     return ids(partition.replicas().stream()
         .filter(node -> brokers.contains(node.id()))

@@ -18,8 +18,9 @@ import java.util.concurrent.TimeUnit;
 import org.apache.kafka.clients.admin.Admin;
 
 /**
- * Prints the state of a cluster for the {@code status} goal, using read-only requests. It shares a
- * broker's memory limit, so it exits when its standard input closes or a timeout expires.
+ * Prints the state of a cluster for the {@code status} goal, using read-only requests. This program
+ * runs in a broker's pod and counts against the broker's memory limit, so it exits when its
+ * standard input closes or a timeout expires.
  */
 public final class Inspect {
   private static final long MAX_SECONDS = 40;
@@ -54,7 +55,7 @@ public final class Inspect {
     client.load(new StringReader(options.toString()));
     start(() -> {
           while (input.read() >= 0) {
-            // The caller is still connected.
+            // Standard input is still open, so the caller is still connected.
           }
           return "";
         })

@@ -14,7 +14,10 @@ import java.util.Base64;
 import java.util.List;
 import org.junit.jupiter.api.function.Executable;
 
-/** A cluster with {@code backup}, an S3 server in another namespace, and the clients. */
+/**
+ * The fixture of the backup tests: a Kafka cluster with {@code backup} enabled, an S3 server in
+ * another namespace, and the test clients.
+ */
 final class BackupSite {
   static final String PASSWORD_FILE = "target/kafka-k3s/secrets/kafka/kafka-backup-password.yaml";
 
@@ -79,7 +82,10 @@ final class BackupSite {
     this.testCluster = testCluster;
   }
 
-  /** Runs a scenario. After a failure it prints the cluster's state, and skips all others. */
+  /**
+   * Runs a test scenario. If the scenario fails, this method prints the cluster's state, and all
+   * later scenarios are skipped.
+   */
   void run(Executable scenario) throws Throwable {
     assumeTrue(!hasFailed, "an earlier scenario has failed or was skipped");
     hasFailed = true;
@@ -141,7 +147,10 @@ final class BackupSite {
             "--from-literal=AWS_SECRET_ACCESS_KEY=test-secret");
   }
 
-  /** The provisioner's pod becomes ready only after a declared restore is complete. */
+  /**
+   * Waits until the provisioner has finished. The provisioner's pod becomes ready only after any
+   * restore declared in kafka.yaml is complete.
+   */
   void awaitProvisioner() {
     Wait.until("the provisioner is done", () -> {
       abortIfJobFailed();
@@ -157,7 +166,10 @@ final class BackupSite {
     }
   }
 
-  /** Starts a writer, waits until its group has committed, and returns its pod. */
+  /**
+   * Starts a pod that writes to the topics, waits until its consumer group has committed offsets,
+   * and returns the pod name.
+   */
   String startWriter(List<String> topics) {
     String pod = startWorkload("write", topics);
     Wait.until(pod + " writes", () -> log(pod).lines().anyMatch(BackupWorkload.READY::equals));
@@ -168,7 +180,10 @@ final class BackupSite {
     return namespace().kubectl("logs", pod);
   }
 
-  /** Runs the backup of brokers, as docs/backup.md does by hand, and returns the time after it. */
+  /**
+   * Backs up the given brokers with the manual procedure from docs/backup.md, and returns a time
+   * just after the backups finished.
+   */
   Instant backUp(String... brokers) {
     for (String broker : brokers) {
       namespace().kubectl("create", "job", "--from=cronjob/" + broker + "-backup", broker + "-now");
@@ -185,7 +200,10 @@ final class BackupSite {
     return Instant.now().truncatedTo(ChronoUnit.SECONDS).plusSeconds(1);
   }
 
-  /** Reads topics, prints the comparison with the writer's earlier output, and asserts it. */
+  /**
+   * Reads the topics, compares their records with the writer's earlier output, prints the
+   * comparison, and asserts that nothing was lost.
+   */
   void audit(String scenario, String written, List<String> topics) {
     String pod = startWorkload("read", topics);
     Wait.until(

@@ -89,7 +89,10 @@ final class CertManagerCluster {
     return testCluster.startClient(web, SECRET);
   }
 
-  /** Returns the commands of a section of the page, as a script that stops at the first error. */
+  /**
+   * Returns the commands under a heading of docs/cert-manager.md, as a shell script that stops at
+   * the first error.
+   */
   String commandsAfter(String heading) {
     return "set -e\n"
         + blockAfter(heading)
@@ -158,7 +161,7 @@ final class CertManagerCluster {
     return testCluster.project().sh("kubectl -n cert-manager " + arguments).orFail();
   }
 
-  /** Returns the first code block after a heading of the page. */
+  /** Returns the first code block after a heading of docs/cert-manager.md. */
   private static String blockAfter(String heading) {
     try {
       String page = Files.readString(CaseFiles.repository().resolve("docs/cert-manager.md"));

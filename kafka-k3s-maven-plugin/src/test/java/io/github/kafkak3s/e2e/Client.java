@@ -86,7 +86,8 @@ final class Client {
     String ask = "touch /tmp/question-%1$s; cat /tmp/answer-%1$s".formatted(questions);
     StringBuilder answer = new StringBuilder();
     Wait.until(name + " writes to all partitions and reads them back", () -> {
-      // A restarted client has lost its acknowledged records and only answers the first request.
+      // Fail if the client has restarted: it no longer knows which records were acknowledged, and
+      // it answers only the first count request.
       if (questions > 1 && exec("ls /tmp").lines().noneMatch("answer-1"::equals)) {
         throw new IllegalStateException(name + " has restarted, and lost its count");
       }

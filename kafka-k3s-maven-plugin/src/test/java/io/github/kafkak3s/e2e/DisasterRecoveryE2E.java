@@ -10,7 +10,10 @@ import org.junit.jupiter.api.Order;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
-/** Four brokers with three replicas lose their namespace, and are restored from Git and S3. */
+/**
+ * End-to-end test that deletes the namespace of a four-broker cluster with replication factor 3,
+ * and then restores the cluster from Git and S3.
+ */
 @OnCluster
 class DisasterRecoveryE2E {
   @RegisterExtension

@@ -101,8 +101,8 @@ class GrowthE2E {
   }
 
   /**
-   * The runbook forbids permitting the last leader to format its disk, so the test must permit
-   * kafka-0.
+   * The runbook forbids letting the last quorum leader format its disk. This test allows kafka-0 to
+   * format, so it first ensures that another controller is the leader.
    */
   @Test
   @Order(40)

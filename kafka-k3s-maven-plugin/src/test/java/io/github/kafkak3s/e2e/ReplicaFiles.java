@@ -7,9 +7,9 @@ import java.util.Map;
 import tools.jackson.databind.JsonNode;
 
 /**
- * Measures copied bytes on the brokers' disks, independently of the provisioner. It relies on a
- * long {@code log.segment.delete.delay.ms}, so that deleted replicas and cancelled copies stay
- * visible.
+ * Measures on the brokers' disks how many bytes were copied between brokers, independently of the
+ * provisioner. The measurement needs a long {@code log.segment.delete.delay.ms}, so that the files
+ * of deleted replicas and cancelled reassignments stay on disk.
  */
 final class ReplicaFiles {
   /** A log segment. Its inode identifies it when Kafka renames the directory for deletion. */

@@ -55,7 +55,10 @@ class ScalingE2E {
     });
   }
 
-  /** The other two brokers already have every replicated partition, so only the cache moves. */
+  /**
+   * The two remaining brokers already hold every replicated partition, so only the single-replica
+   * topic {@code cache} has to move.
+   */
   @Test
   @Order(20)
   void nodeWithSingleReplicaTopicIsRetired() {
@@ -86,7 +89,10 @@ class ScalingE2E {
     });
   }
 
-  /** The fourth broker returns with its old PVC, which counts as a restart. */
+  /**
+   * The fourth broker is added again and reuses its old PVC, so the test expects its pod to count
+   * as restarted.
+   */
   @Test
   @Order(30)
   void provisionerIsKilledDuringAMove() {
@@ -109,7 +115,10 @@ class ScalingE2E {
     });
   }
 
-  /** Restores the generated files too, as {@code git revert} does. */
+  /**
+   * Reverts a drain by restoring both kafka.yaml and the generated files, as {@code git revert}
+   * does.
+   */
   @Test
   @Order(40)
   void drainIsRevertedDuringAMove() {

@@ -37,7 +37,10 @@ class UpgradeE2E {
     });
   }
 
-  /** The upgrade restarts all pods, so they also get the newest defaults. */
+  /**
+   * The Kafka upgrade restarts all pods, so the pods also get the newest version of the plugin's
+   * defaults.
+   */
   @Test
   @Order(30)
   void upgradesKafkaWithRollingRestart() {

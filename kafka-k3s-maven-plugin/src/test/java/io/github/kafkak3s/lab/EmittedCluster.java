@@ -90,8 +90,8 @@ public final class EmittedCluster implements AutoCloseable {
   private LabClient client;
 
   /**
-   * Whether listeners bind to the pod's host name, which a controller without an advertised
-   * listener then registers.
+   * Whether listeners bind to the pod's host name instead of its IP address. A controller without
+   * an advertised listener then registers that host name.
    */
   private boolean bindsNames;
 
@@ -124,7 +124,10 @@ public final class EmittedCluster implements AutoCloseable {
     return of(release, kafkaYaml, List.of());
   }
 
-  /** Prepares the Kafka nodes, each of which also resolves under its disk's previous host name. */
+  /**
+   * Prepares the Kafka nodes without starting them. Each node can also be reached under the host
+   * name that previously used its disk.
+   */
   public static EmittedCluster of(String release, String kafkaYaml, List<String> formerHosts)
       throws Exception {
     EmittedCluster made = new EmittedCluster(release, kafkaYaml, formerHosts);
@@ -395,8 +398,8 @@ public final class EmittedCluster implements AutoCloseable {
   }
 
   /**
-   * Returns the cluster's CA, created either by the {@code secrets} goal or in place of
-   * cert-manager.
+   * Returns the cluster's CA. If the {@code secrets} goal has not created a CA, this method creates
+   * one to simulate cert-manager.
    */
   public Authority authority() throws IOException, GeneralSecurityException {
     String name = cluster.name() + "-ca";

@@ -56,7 +56,8 @@ public final class InitContainer {
                 "/dev/termination-log", directory.resolve("termination-log").toString())
             .replace("/var/lib/kafka", disks.toString()));
     this.process = machine.launch(
-        // Tools exit when stdin closes, and background jobs get no stdin, so pass it as fd 3.
+        // The Kafka tools exit when their stdin closes, and background jobs of a shell get no
+        // stdin. The script's stdin is therefore passed to the tools as file descriptor 3.
         List.of("sh", "-c", "exec sh \"$0\" 3<&0", script.toString()),
         directory,
         Map.of("POD_NAME", pod, "PATH", "/usr/bin:/bin"),

@@ -23,9 +23,9 @@ import java.util.Optional;
 import java.util.stream.Stream;
 
 /**
- * Provides the bundles for lab tests, compiled from
- * {@code src/test/resources/lab/cases/<case>.yaml}. Manifest validation tests also get the golden
- * bundles and the example project's bundle.
+ * Provides the generated manifest bundles for the tests that run real Kafka, compiled from {@code
+ * src/test/resources/lab/cases/<case>.yaml}. Manifest validation tests also get the golden bundles
+ * and the example project's bundle.
  */
 public final class LabBundles {
   /** The Kafka release that the case files specify. */

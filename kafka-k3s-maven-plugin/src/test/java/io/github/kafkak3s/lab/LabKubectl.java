@@ -64,7 +64,8 @@ public final class LabKubectl {
     for (Map.Entry<String, String> tool : TOOLS.entrySet()) {
       List<String> command =
           new ArrayList<>(machine.command("-Xmx128m", tool.getValue(), List.of()));
-      // A tool may read a file from stdin, and ParentWatch would halt it at the end of that file.
+      // Run the tool without ParentWatch, which halts the JVM when stdin ends, because a tool may
+      // read its input file from stdin.
       command.remove(ParentWatch.class.getName());
       String words = command.stream()
           .map(word -> "'" + word.replace("'", "'\\''") + "'")

@@ -129,8 +129,8 @@ public final class UpdatedCluster implements AutoCloseable {
   }
 
   /**
-   * Returns the properties file that a pod reads: its copy, or the mounted file with older
-   * defaults.
+   * Returns the properties file that a pod reads. This is the pod's private copy of the file or, if
+   * the bundle uses older defaults that make no copy, the file mounted from the ConfigMap.
    */
   Path properties(String pod) {
     Path own = directory.resolve("pods/pods/" + pod);

@@ -31,16 +31,20 @@ class AdviceTest {
   private static final String ONLY = System.getProperty("kafka-k3s.rule", "");
 
   /**
-   * Objects with this finding cannot be checked further, so fixing it may reveal other findings.
+   * The id of the rule for removed API versions. Objects with this finding cannot be checked
+   * further, so fixing the finding may reveal other findings.
    */
   private static final String REMOVED_API_RULE = "KK1010";
 
-  /** Expected after a fix adds min.insync.replicas, which a running cluster reads only once. */
+  /**
+   * The id of a rule that may newly report a finding after a fix adds min.insync.replicas, because
+   * a running cluster reads that property only once.
+   */
   private static final String FROZEN_MIN_ISR_RULE = "KK3507";
 
   /**
-   * Rules whose help must be applied in at least one case. Guards against a reworded help silently
-   * losing its test.
+   * The rules for which at least one test case must apply the help text. Without this list, a
+   * reworded help text could silently stop being tested.
    */
   private static final List<String> RULES_WITH_TESTED_HELP = List.of("""
       KK1003 KK1007 KK1009 KK1010 KK2113 KK2118 KK3003 KK3006 KK3008 KK3010 KK3011 KK3012 KK3013 \

@@ -30,7 +30,7 @@ class ConsequenceTest {
   private static final String ENV = "        env:\n";
 
   /**
-   * An edit of the seed manifests that fixes one finding.
+   * An edit that fixes one finding in the hand-written sample manifests of {@code SeedCase}.
    *
    * @param cause the rule whose finding the edit fixes
    * @param effects the rules whose errors disappear as a result

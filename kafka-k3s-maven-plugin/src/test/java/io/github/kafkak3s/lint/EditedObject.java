@@ -198,7 +198,9 @@ final class EditedObject {
     return steps;
   }
 
-  /** Returns the step into a field's value, or empty if the value is not a map. */
+  /**
+   * Returns a field's map value together with its schema type, or empty if the value is not a map.
+   */
   private static Optional<Step> next(Step step, String name, Object value) {
     Optional<ApiFields.Type> type = step.type().map(each -> each.field(name));
     return value instanceof Map ? Optional.of(new Step(map(value), type)) : Optional.empty();

@@ -148,7 +148,7 @@ final class FieldAdvice {
 
   private static boolean variable(EditedObject object, MatchResult help) {
     if (object.text().contains(help.group(1) + "=")) {
-      return false; // A command sets the variable.
+      return false; // A shell command sets the variable, so editing the container's env would have no effect.
     }
     for (Map<String, Object> container : object.containers()) {
       List<Object> env = env(container);
@@ -204,7 +204,7 @@ final class FieldAdvice {
 
   private static boolean antiAffinity(EditedObject object, MatchResult help) {
     if (object.workloads() > 1) {
-      return false; // The selector would have to match all workloads.
+      return false; // This edit is not supported for several workloads, because the anti-affinity selector would have to match all of them.
     }
     nestedMap(object.pod(), "spec", "affinity")
         .put(

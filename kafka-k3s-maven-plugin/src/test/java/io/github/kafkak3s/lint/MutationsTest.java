@@ -30,8 +30,8 @@ class MutationsTest {
   private static final String ONLY = System.getProperty("kafka-k3s.rule", "");
 
   /**
-   * The expected warnings of each good bundle. These gaps are deliberate, so that mutations can
-   * build on them.
+   * The expected warnings of each valid base bundle. The bundles have these weaknesses on purpose,
+   * so that mutation test cases can build on them.
    */
   private static final Map<String, List<String>> ACCEPTED = Map.of(
       "combined", List.of("KK3507", "KK8001"),
@@ -83,8 +83,8 @@ class MutationsTest {
         "no marker of " + mutation.rule());
     List<ObjectFinding> come = new ArrayList<>(base.lint(spoilt.texts()));
     List<ObjectFinding> given = new ArrayList<>(before);
-    // Insertions shift later JSON pointers, so match by exact location first and then by identity
-    // alone.
+    // Remove the findings that existed before the mutation. Insertions shift later JSON pointers,
+    // so match by exact location first, and then by rule, severity and object alone.
     remove(given, come, hit -> identity(hit) + Fingerprint.pointer(hit) + hit.about());
     remove(given, come, MutationsTest::identity);
     assertEquals(

@@ -11,8 +11,8 @@ import java.util.stream.Collectors;
 import org.junit.jupiter.api.Test;
 
 /**
- * Tests that the seed manifests have exactly the findings in {@code expected.txt}, and shows a diff
- * if they do not.
+ * Tests that the hand-written sample manifests of {@code SeedCase} have exactly the findings in
+ * {@code expected.txt}, and shows a diff if they do not.
  */
 class SeedFindingsTest {
   @Test

@@ -211,7 +211,8 @@ class SeedVariantsTest {
   @Test
   void sameRulesReportWhenObjectsAreRenamed() throws IOException {
     List<String> expected = new ArrayList<>(byRule(found(seed())));
-    // Only KAFKA_PORT, injected for a Service named exactly kafka, stops Confluent's image.
+    // After the rename, KK5004 drops to info: Confluent's image fails only on KAFKA_PORT, which
+    // Kubernetes injects only for a Service named exactly kafka.
     expected.replaceAll(finding -> finding.replace("KK5004 warning", "KK5004 info"));
     assertEquals("", difference(expected, byRule(found(renamed("kafka-peers")))));
   }

@@ -12,7 +12,10 @@ import java.util.TreeMap;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/** Tests that an error that stops Kustomize outranks the errors of pods that are never created. */
+/**
+ * Tests that an error that makes the Kustomize build fail ranks above errors in the pods, because
+ * those pods are never created.
+ */
 class UnappliedBundleTest {
   @ParameterizedTest
   @CsvSource(delimiter = '|', textBlock = """

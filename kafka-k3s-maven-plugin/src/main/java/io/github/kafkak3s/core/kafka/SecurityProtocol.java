@@ -26,7 +26,7 @@ public enum SecurityProtocol {
     return isEncrypted ? isSasl ? SASL_SSL : SSL : isSasl ? SASL_PLAINTEXT : PLAINTEXT;
   }
 
-  /** Returns whether it uses TLS. */
+  /** Returns whether this protocol uses TLS. */
   public boolean isEncrypted() {
     return this == SSL || this == SASL_SSL;
   }

@@ -62,7 +62,7 @@ public final class StartChecks {
 
   private void order(Order order) {
     if (!written.test(order.smaller()) && !written.test(order.larger())) {
-      return; // Avoids parsing about 60 defaults per node.
+      return; // Kafka's defaults are valid, and skipping them avoids parsing about 60 defaults per Kafka node.
     }
     long smaller = number(order.smaller(), Long.MIN_VALUE);
     long larger = number(order.larger(), Long.MAX_VALUE);

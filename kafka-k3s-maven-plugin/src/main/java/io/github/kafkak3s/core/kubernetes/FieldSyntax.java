@@ -74,7 +74,10 @@ public enum FieldSyntax {
     return this == LABELS || this == KEYS;
   }
 
-  /** Returns why the text is invalid, phrased to follow it in a message; empty if it is valid. */
+  /**
+   * Returns why the text is invalid, or empty if the text is valid. The reason is phrased to follow
+   * the text in an error message.
+   */
   public Optional<String> fault(String text) {
     return check.apply(text).map(fault -> what + ": " + fault);
   }

@@ -14,9 +14,9 @@ import org.yaml.snakeyaml.reader.StreamReader;
 import org.yaml.snakeyaml.resolver.Resolver;
 
 /**
- * A Markdown page, split into its YAML front matter and its body. It does not use
- * {@link YamlReader}, because that class reports errors under rules, which are declared in front
- * matter.
+ * A Markdown page, split into its YAML front matter and its body. This class cannot use {@link
+ * YamlReader}: that reader reports errors as findings of lint rules, and the rules themselves are
+ * declared in front matter.
  *
  * @param values the front matter, a map of scalars; empty if the page has none
  * @param body the text after the front matter

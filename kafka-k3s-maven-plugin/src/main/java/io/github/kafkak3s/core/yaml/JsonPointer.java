@@ -23,7 +23,7 @@ public record JsonPointer(List<String> tokens) {
     for (int from = 1; from <= pointer.length(); ) {
       int slash = pointer.indexOf('/', from);
       int end = slash < 0 ? pointer.length() : slash;
-      // In this order: ~01 is ~1, not a slash.
+      // Unescape ~1 before ~0, so that the token ~01 becomes ~1 and not a slash.
       tokens.add(pointer.substring(from, end).replace("~1", "/").replace("~0", "~"));
       from = end + 1;
     }
@@ -36,7 +36,7 @@ public record JsonPointer(List<String> tokens) {
     return isPlain ? token : token.replace("~", "~0").replace("/", "~1");
   }
 
-  /** Returns whether this is the whole document. */
+  /** Returns whether this pointer refers to the whole document. */
   public boolean isRoot() {
     return tokens.isEmpty();
   }

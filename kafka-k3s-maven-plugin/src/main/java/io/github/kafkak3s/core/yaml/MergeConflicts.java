@@ -60,7 +60,8 @@ public final class MergeConflicts {
   }
 
   /**
-   * Returns an empty filler line, or a lone backslash if the previous line is a shell continuation.
+   * Returns the filler that replaces a line omitted from one side of a merge conflict. The filler
+   * is empty, or a lone backslash if the previous line ends with a shell line continuation.
    */
   private static String blankAfter(List<String> lines) {
     String last = lines.isEmpty() ? "" : lines.get(lines.size() - 1);

@@ -18,14 +18,17 @@ public final class ScalarTypes {
       "y", "Y", "yes", "Yes", "YES", "n", "N", "no", "No", "NO", "on", "On", "ON", "off", "Off",
       "OFF", "true", "True", "TRUE", "false", "False", "FALSE");
 
-  /** Go's {@code strconv.ParseInt} with base 0, underscores left out. */
+  /**
+   * Matches the integers that Go's {@code strconv.ParseInt} accepts with base 0. Underscores must
+   * be removed before matching.
+   */
   private static final Pattern INTEGER =
       Pattern.compile("[-+]?(?:[0-9]+|0[xX][0-9a-fA-F]+|0[oO][0-7]+|0[bB][01]+)");
 
   private static final Pattern FRACTION = Pattern.compile(
       "[-+]?(?:\\.[0-9]+|[0-9]+(?:\\.[0-9]*)?)(?:[eE][-+]?[0-9]+)?|[-+]?\\.(?i:inf)|\\.(?i:nan)");
 
-  /** {@code 2026-01-31}, alone or before a time. */
+  /** Matches a date such as {@code 2026-01-31}, optionally followed by a time. */
   private static final Pattern DATE =
       Pattern.compile("[0-9]{4}-[0-9]{1,2}-[0-9]{1,2}(?:[Tt ](?=[^:]*:)[-0-9Tt :.+Zz]*)?");
 

@@ -29,7 +29,8 @@ public abstract sealed class YamlNode permits YamlMap, YamlList, YamlScalar {
   }
 
   /**
-   * Binds this node and its children to their first parent. Binding runs in document order, so an
+   * Records this node's parent and does the same for its children, so that JSON pointers can be
+   * computed. A node keeps the first parent it is given. Nodes are bound in document order, so an
    * aliased value gets the pointer of its anchor.
    */
   final void bindTo(YamlNode newParent, String newStep) {

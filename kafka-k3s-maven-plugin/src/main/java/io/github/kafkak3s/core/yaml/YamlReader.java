@@ -168,7 +168,8 @@ public final class YamlReader {
       return finding(place(file, mark), describe(e), helpFor(e));
     }
     if (fault instanceof NumberFormatException) {
-      // SnakeYAML parses the eight digits of a long Unicode escape as a signed int.
+      // SnakeYAML parses the eight digits of a long Unicode escape as a signed int, so a large
+      // escape causes a NumberFormatException.
       return finding(
           place(file, reached),
           "a number after this place is out of range: an escape \\U, perhaps",
@@ -277,7 +278,8 @@ public final class YamlReader {
       plain = PLAIN_TAGS.contains(tag);
     }
     Mark mark = event.getStartMark();
-    // Only an escape sequence can produce an unpaired surrogate.
+    // Check only double-quoted strings, because only an escape sequence can produce an unpaired
+    // surrogate.
     if (event.isDQuoted() && hasUnpairedSurrogate(event.getValue())) {
       throw new SyntaxError(
           place(file, mark),
@@ -366,8 +368,8 @@ public final class YamlReader {
       }
     }
     next();
-    // The map's own keys win, then the earlier of the merged maps (YAML merge key, working draft
-    // 2005-01-18).
+    // The map's own keys override merged keys, and an earlier merged map overrides a later merged
+    // map (YAML merge key, working draft 2005-01-18).
     for (YamlMap source : merged) {
       for (YamlMap.Entry entry : source.entries()) {
         if (own.putIfAbsent(entry.name(), entry) == null) {
@@ -406,7 +408,7 @@ public final class YamlReader {
     String problem =
         e.getProblem() == null ? "this is not YAML" : e.getProblem().strip();
     String context = e.getContext() == null ? "" : " " + e.getContext().strip();
-    // The parser's message can quote a control character from the input.
+    // Replace control characters, because the parser's message can quote them from the input.
     return (problem + context).replaceAll("\\s+", " ").replaceAll("\\p{Cc}", "\uFFFD");
   }
 

@@ -22,7 +22,10 @@ import java.util.Optional;
 
 /** Reads text files with a size limit. Errors are reported as KK0013 findings. */
 public final class YamlSource {
-  /** Java's replacement for undecodable bytes. A valid file can also contain it. */
+  /**
+   * The character that Java substitutes for undecodable bytes. Its presence does not prove a
+   * decoding error, because a valid file can also contain this character.
+   */
   private static final char REPLACEMENT = '\uFFFD';
 
   private YamlSource() {}

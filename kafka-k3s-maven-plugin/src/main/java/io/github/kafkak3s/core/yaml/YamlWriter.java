@@ -15,8 +15,9 @@ public final class YamlWriter {
   private static final int INDENT = 2;
 
   /**
-   * Longer keys use explicit {@code ?} syntax. Parsers limit simple keys to 1,024 characters (bytes
-   * in go-yaml), and this length fits in any encoding.
+   * The maximum length of a key that is written without the explicit {@code ?} syntax. Parsers
+   * limit simple keys to 1,024 characters (bytes in go-yaml), and this length stays within that
+   * limit in any encoding.
    */
   private static final int MAX_SIMPLE_KEY_LENGTH = 250;
 

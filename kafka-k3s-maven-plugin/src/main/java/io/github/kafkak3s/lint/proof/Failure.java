@@ -2,7 +2,7 @@ package io.github.kafkak3s.lint.proof;
 
 import java.util.Locale;
 
-/** The type of failure that a proof counts. */
+/** A type of failure that the fault-tolerance analysis counts. */
 public enum Failure {
   /** Simultaneous pod failures. */
   POD,

@@ -30,13 +30,16 @@ record FailureModel(
     Optional<Boolean> isErased,
     boolean areRacksKnown) {
 
-  /** Receives a set of pods whose loss breaks a promise. The array is reused between calls. */
+  /**
+   * Receives a set of pods whose loss breaks a guarantee, such as availability for writes. The
+   * array is reused between calls.
+   */
   @FunctionalInterface
   interface Visitor {
     void visit(int[] pods, Cause cause);
   }
 
-  /** Returns whether all facts needed to evaluate a promise are known. */
+  /** Returns whether all facts needed to evaluate the given guarantee are known. */
   boolean knows(Promise promise) {
     return switch (promise) {
       case CONTROL -> voters.isPresent();
@@ -47,8 +50,8 @@ record FailureModel(
   }
 
   /**
-   * Visits every minimal set of pods whose loss breaks a promise, and possibly some supersets.
-   * Requires that {@link #knows} is true for the promise.
+   * Visits every minimal set of pods whose loss breaks the given guarantee, and possibly some
+   * supersets. Requires that {@link #knows} is true for the guarantee.
    *
    * @return whether the enumeration was complete
    */

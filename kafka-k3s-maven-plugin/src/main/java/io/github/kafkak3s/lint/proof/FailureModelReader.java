@@ -77,7 +77,8 @@ final class FailureModelReader {
   }
 
   /**
-   * Returns the unknowns that leave fault tolerance undetermined even though all nodes are known.
+   * Returns the facts that the manifests do not reveal and that leave the fault tolerance
+   * undetermined, even though all Kafka nodes are known.
    */
   List<Unresolved> unknowns() {
     List<Unresolved> unknowns = new ArrayList<>();
@@ -164,8 +165,8 @@ final class FailureModelReader {
   }
 
   /**
-   * Returns the topics that the bundle creates. With several clusters, their target is unknown, so
-   * none is returned.
+   * Returns the topics that the bundle creates. If the bundle has several Kafka clusters, the list
+   * is empty, because it is unknown which cluster each topic belongs to.
    */
   private List<TopicCall> createdTopics() {
     List<TopicCall> made = new ArrayList<>();

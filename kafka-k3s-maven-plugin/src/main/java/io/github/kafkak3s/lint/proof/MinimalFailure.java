@@ -5,10 +5,10 @@ import java.util.List;
 import java.util.stream.Stream;
 
 /**
- * A smallest set of failures that breaks a promise.
+ * A smallest set of failures that breaks a guarantee, such as availability for writes.
  *
- * @param size the number of failures; 0 if the promise is always broken, or is broken by the
- *     rolling update or drain alone
+ * @param size the number of failures; 0 if the guarantee is always broken, or is broken by the
+ * rolling update or drain alone
  * @param planned the pods that a rolling update or drain takes down
  * @param failed the pods lost in each failure
  */
@@ -22,7 +22,8 @@ public record MinimalFailure(
   }
 
   /**
-   * Returns the number of failures tolerated, or -1 if the promise is broken without any failure.
+   * Returns the number of failures that the cluster tolerates, or -1 if the guarantee is broken
+   * without any failure.
    */
   public int tolerated() {
     return size - 1;

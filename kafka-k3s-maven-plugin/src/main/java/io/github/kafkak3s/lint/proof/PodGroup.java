@@ -22,10 +22,16 @@ record PodGroup(
     int workload,
     boolean isVolatile,
     int budget) {
-  /** No disruption budget selects the pods, so a drain can evict them all at once. */
+  /**
+   * The budget index for pods that no disruption budget selects. A drain can evict all such pods at
+   * once.
+   */
   static final int FREE = -1;
 
-  /** Several disruption budgets select the pods, so Kubernetes refuses to evict them. */
+  /**
+   * The budget index for pods that several disruption budgets select. Kubernetes refuses to evict
+   * such pods.
+   */
   static final int BOUND = -2;
 
   PodGroup {

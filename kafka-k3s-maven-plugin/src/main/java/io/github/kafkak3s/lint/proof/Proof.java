@@ -80,7 +80,10 @@ public record Proof(
     return proofs;
   }
 
-  /** Returns the unknowns that affect the proofs, in addition to {@link ManifestModel#unknowns}. */
+  /**
+   * Returns the values that cannot be determined from the manifests and that affect the
+   * fault-tolerance proofs, in addition to {@link ManifestModel#unknowns}.
+   */
   public static List<Unresolved> unknowns(ManifestModel bundle) {
     Set<Unresolved> unknowns = new LinkedHashSet<>();
     for (KafkaCluster cluster : bundle.clusters()) {
@@ -137,7 +140,10 @@ public record Proof(
     return breaks;
   }
 
-  /** Returns the smallest failure of a type that breaks a promise, or empty if unknown. */
+  /**
+   * Returns the smallest failure of the given type that breaks the given guarantee, or empty if
+   * unknown.
+   */
   public Optional<MinimalFailure> smallest(Promise promise, Failure failure) {
     return Optional.ofNullable(breaks.getOrDefault(promise, Map.of()).get(failure));
   }

@@ -16,7 +16,7 @@ final class ProofSentences {
   private ProofSentences() {}
 
   /**
-   * Describes a failure that breaks a promise, such as {@code writes stop when a-1 and a-2 are
+   * Describes a failure that breaks a guarantee, such as {@code writes stop when a-1 and a-2 are
    * down}.
    */
   static String sentence(Promise promise, Failure failure, MinimalFailure smallest) {
@@ -26,8 +26,8 @@ final class ProofSentences {
   }
 
   /**
-   * Describes the smallest pod failure for each promise, and any other type of failure that breaks
-   * the promise sooner.
+   * Describes the smallest pod failure that breaks each guarantee. Other types of failure are
+   * described only if fewer of them are needed to break the guarantee.
    */
   static List<String> sentences(Map<Promise, Map<Failure, MinimalFailure>> breaks) {
     List<String> sentences = new ArrayList<>();
@@ -65,11 +65,13 @@ final class ProofSentences {
     MinimalFailure pods = found.get(Failure.POD);
     MinimalFailure smallest = found.get(failure);
     if (smallest == null || pods == null || failure == Failure.POD) {
-      // A promise that is broken without any failure is reported in the headline instead.
+      // A guarantee that is broken without any failure gets no sentence here, because the report's
+      // headline already states it.
       return smallest != null && (failure != Failure.POD || smallest.size() > 0);
     }
     boolean isSooner = switch (failure) {
-      // If the loss of one pod already breaks the promise, updates and drains add no information.
+      // If the loss of one pod already breaks the guarantee, reporting rolling updates and drains
+      // adds no information.
       case ROLL, DRAIN ->
         smallest.size() == 0 && (pods.size() > 1 || !smallest.pods().equals(pods.pods()));
       // A zone failure includes its nodes, so report it only if it takes fewer zones than nodes.
@@ -77,7 +79,8 @@ final class ProofSentences {
         smallest.size() < pods.size()
             && (found.get(Failure.NODE) == null
                 || smallest.size() < found.get(Failure.NODE).size());
-      // Pods that may share a node are reported once, not per promise.
+      // Skip a node failure that involves the same pods as the pod failure. Pods that may share a
+      // Kubernetes node are reported once, not for each guarantee.
       default ->
         smallest.size() < pods.size()
             && !Set.copyOf(smallest.pods()).equals(Set.copyOf(pods.pods()));

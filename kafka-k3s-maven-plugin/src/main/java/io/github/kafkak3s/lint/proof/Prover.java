@@ -47,8 +47,8 @@ final class Prover {
   }
 
   /**
-   * Returns whether a result is reliable. Racks affect which replicas fail together, but not how
-   * many pods may fail.
+   * Returns whether the result for a failure type is reliable. Results for pod failures always are,
+   * because racks affect which replicas fail together but not how many pods may fail.
    */
   private boolean isReliable(Failure failure) {
     return failure == Failure.POD
@@ -136,9 +136,10 @@ final class Prover {
   }
 
   /**
-   * Returns the pods in planned downtime that count against the promise. For durability, their
-   * disks are intact: they lack only the records acknowledged meanwhile, which are on at least
-   * {@code min.insync.replicas} other brokers, and a returning voter still has its log.
+   * Returns the pods that are down for a rolling update or drain and that count as lost for the
+   * guarantee being checked. For durability, such pods keep their disks, so only some of them
+   * count: a broker lacks only the records acknowledged while it was down, those records are on at
+   * least {@code min.insync.replicas} other brokers, and a returning voter still has its log.
    */
   private int[] missing(int[] away, Cause cause) {
     int[] missing = away.clone();

@@ -7,7 +7,7 @@ import java.util.function.Consumer;
  * interchangeable. Stops at a fixed limit.
  */
 final class SmallestSets {
-  /** The maximum number of sets examined per promise. */
+  /** The maximum number of pod sets that are examined for each guarantee. */
   static final int MAX_SETS = 200_000;
 
   private final int[] sizes;

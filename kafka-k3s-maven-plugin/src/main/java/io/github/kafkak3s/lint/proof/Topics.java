@@ -63,7 +63,8 @@ public record Topics(String name, int replicas, int minIsr) {
       for (TopicCall call : made) {
         long replicas = call.factor()
             .orElse(call.minIsr().isPresent() ? (long) topics.get().get(0).replicas() : 0L);
-        // Kafka rejects a factor above the broker count; KK3006 reports that.
+        // Skip topics with a replication factor above the broker count. Kafka rejects them, and
+        // rule KK3006 reports them.
         if (replicas > 0 && replicas <= cluster.brokers().size()) {
           long own = Math.min(call.minIsr().orElse((long) least.get()), replicas);
           String name =
@@ -84,8 +85,9 @@ public record Topics(String name, int replicas, int minIsr) {
       }
       least.add(number.get());
     }
-    // The list is empty if the controllers are in another bundle. Otherwise use the highest value:
-    // it is the worst case for writes and does not affect reads or durability.
+    // No values are known if the controllers are in another bundle. Otherwise use the highest
+    // min.insync.replicas, which is the worst case for writes and does not affect reads or
+    // durability.
     return least.isEmpty()
         ? Optional.empty()
         : Optional.of(Collections.max(least).intValue());
@@ -98,7 +100,7 @@ public record Topics(String name, int replicas, int minIsr) {
       if (factor.isEmpty()) {
         return Optional.empty();
       }
-      // A broker's default applies only to auto-created topics.
+      // A broker's default.replication.factor applies only to auto-created topics.
       if (hasDefaults
           && (node.isController() || node.declared().flag(AUTO_CREATE).orElse(true))) {
         keep(new Topics(DEFAULT, factor.get().intValue(), minIsr), topics);

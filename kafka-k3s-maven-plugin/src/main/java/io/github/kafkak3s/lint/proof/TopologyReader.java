@@ -141,7 +141,8 @@ final class TopologyReader {
     List<Topology.Cap> caps = new ArrayList<>();
     for (int workload = 0; workload < workloads.size() && domains > 0; workload++) {
       for (AntiAffinity.Spread spread : AntiAffinity.spreads(workloads.get(workload))) {
-        // The scheduler ignores domains excluded by node affinity, so skip workloads that have it.
+        // Skip workloads with node affinity, because the scheduler leaves the nodes and zones that
+        // the affinity excludes out of the spread calculation.
         boolean isPlain = affinities.get(workload).zones().isEmpty()
             && affinities.get(workload).nodes().isEmpty();
         if (isPlain && spread.key().equals(key)) {
@@ -156,8 +157,9 @@ final class TopologyReader {
   }
 
   /**
-   * Limits only the pods that declare the constraint. Other pods that it counts may be scheduled
-   * later.
+   * Converts one topology spread constraint to a limit on pods per node or zone. The limit covers
+   * only the pods that declare the constraint, because other pods that match its selector may be
+   * scheduled later.
    */
   private Optional<Topology.Cap> cap(
       List<PodGroup> kinds, int workload, AntiAffinity.Spread spread, int domains) {

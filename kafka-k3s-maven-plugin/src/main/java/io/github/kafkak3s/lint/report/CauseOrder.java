@@ -37,8 +37,8 @@ final class CauseOrder {
           .min(Comparator.comparing(Finding::severity).thenComparing(Tree::impact))
           .orElseThrow();
       Impact impact = impact(worst);
-      // Rank a rejection with the object's worst error, since it must be fixed before that error
-      // can occur.
+      // If the API server rejects an object, rank the rejection like that object's worst error,
+      // because the rejection must be fixed before that error can occur.
       return new Tree(
           findings,
           worst.severity(),
@@ -47,7 +47,10 @@ final class CauseOrder {
               : impact);
     }
 
-    /** Returns the impact used for ranking. Only errors rank as rejected by the API server. */
+    /**
+     * Returns the impact by which a finding is ranked. The impact REJECTED counts only for errors;
+     * for warnings and infos it is replaced by OTHER.
+     */
     private static Impact impact(Finding finding) {
       Impact impact = finding.impact();
       return impact == Impact.REJECTED && finding.severity() != Severity.ERROR

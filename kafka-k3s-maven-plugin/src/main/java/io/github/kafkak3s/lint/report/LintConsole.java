@@ -130,7 +130,10 @@ public final class LintConsole {
         .values();
   }
 
-  /** Adds one line per root-cause rule, listing the rules of its consequences. */
+  /**
+   * Adds one console line for each rule that reports a root cause. The line also lists the rules
+   * whose findings result from that cause.
+   */
   private void addBriefly() {
     int groups = 0;
     for (List<Finding> group : groups(finding -> Key.ofRule(order.root(finding)))) {

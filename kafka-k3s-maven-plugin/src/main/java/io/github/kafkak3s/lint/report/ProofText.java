@@ -45,7 +45,10 @@ public final class ProofText {
     return List.copyOf(text.lines);
   }
 
-  /** Returns a caveat to append to the headline once for all clusters, or an empty string. */
+  /**
+   * Returns a caveat about node failures, or an empty string if none applies. The caller appends
+   * the caveat to the headline only once, even if there are several clusters.
+   */
   public static String condition(Proof proof) {
     ProofText text = new ProofText(proof);
     OptionalInt nodes = text.survived(Failure.NODE);
@@ -110,7 +113,7 @@ public final class ProofText {
             .formatted(cause.what(), cause.replicas());
   }
 
-  /** Returns the first minimal failure with the given type and size, for any promise. */
+  /** Returns the first minimal failure of the given type and size that breaks any guarantee. */
   private Optional<MinimalFailure> first(Failure failure, int size) {
     return proof.breaks().values().stream()
         .map(ofPromise -> ofPromise.get(failure))

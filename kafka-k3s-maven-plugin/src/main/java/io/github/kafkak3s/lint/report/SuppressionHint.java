@@ -32,7 +32,8 @@ public final class SuppressionHint {
         .filter(finding -> finding.place().line() > 0)
         // An unused suppression should be removed, not suppressed.
         .filter(finding -> !finding.rule().equals(InputRules.UNUSED_SUPPRESSION))
-        // A comment would also suppress the finding in the other environments.
+        // Skip lines that all environments share, because a comment there would also suppress the
+        // finding in the other environments.
         .filter(finding -> !finding.isInSharedLine())
         .map(finding -> line(finding, prefix))
         .distinct()
@@ -47,7 +48,7 @@ public final class SuppressionHint {
   private static String line(Finding finding, String prefix) {
     Place place = finding.place();
     String rule = finding.rule().id();
-    // JSON has no comments.
+    // JSON has no comments, so suggest an annotation for JSON files.
     String text = place.file().endsWith(".json")
         ? "\"annotations\": {\"kafka-k3s/ignore\": \"" + rule + " <reason>\"}"
         : "# kafka-k3s:ignore " + rule + " <reason>";

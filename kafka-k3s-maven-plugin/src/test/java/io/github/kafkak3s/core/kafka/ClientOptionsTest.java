@@ -102,7 +102,10 @@ class ClientOptionsTest {
 
   private static final String SECRET = "\"${env:OAUTH_CLIENT_SECRET}\"";
 
-  /** Spring reads {@code ${env:X}} as the property {@code env} with the default X. */
+  /**
+   * Environment references must be rewritten, because Spring reads {@code ${env:X}} as the property
+   * {@code env} with the default X.
+   */
   @Test
   void convertsEnvironmentReferencesForSpring() {
     ClientOptions token = of(
@@ -114,7 +117,10 @@ class ClientOptionsTest {
     assertEquals("$5 ${env:b-c}", spring.get("spring.kafka.properties.a"));
   }
 
-  /** OpenSSL cannot read the single-line PEM that a JAAS config holds. */
+  /**
+   * The PEM text must be wrapped into lines, because OpenSSL cannot read the single-line PEM that a
+   * JAAS config holds.
+   */
   @Test
   void wrapsProviderCaForLibrdkafka() throws Exception {
     String pem = Identity.pem(Authority.ofTests(KeyKind.RSA).certificate())

@@ -22,7 +22,7 @@ class JsonPatchTest {
       delimiter = '|',
       quoteCharacter = '`',
       value = {
-        // add (§4.1, A.1, A.2, A.10, A.11, A.16)
+        // Cases for the add operation (RFC 6902 §4.1, A.1, A.2, A.10, A.11, A.16).
         "{a: 1}             | {op: add, path: /b, value: 2}                | {a: 1, b: 2}",
         "{a: 1}             | {op: add, path: /a, value: 2}                | {a: 2}",
         "{a: 1}             | {op: add, path: /b, value: {c: [1]}}         | {a: 1, b: {c: [1]}}",
@@ -34,17 +34,17 @@ class JsonPatchTest {
         "{a: 1}             | {op: add, path: /b, value: null}             | {a: 1, b: null}",
         "{a: 1}             | {op: add, path: '', value: [1]}              | [1]",
         "{a: 1}             | {op: add, path: /, value: 2}                 | {a: 1, '': 2}",
-        // remove (§4.2, A.3, A.4)
+        // Cases for the remove operation (RFC 6902 §4.2, A.3, A.4).
         "{a: 1, b: 2}       | {op: remove, path: /b}                       | {a: 1}",
         "{a: [x, y, z]}     | {op: remove, path: /a/1}                     | {a: [x, z]}",
         "{a: null}          | {op: remove, path: /a}                       | {}",
-        // replace (§4.3, A.5)
+        // Cases for the replace operation (RFC 6902 §4.3, A.5).
         "{a: 1, b: 2}       | {op: replace, path: /a, value: [3]}          | {a: [3], b: 2}",
         "{a: [x, y]}        | {op: replace, path: /a/0, value: z}          | {a: [z, y]}",
         "{a: [x, y]}        | {op: replace, path: /a/1, value: z}          | {a: [x, z]}",
         "{a: null}          | {op: replace, path: /a, value: 1}            | {a: 1}",
         "{a: 1}             | {op: replace, path: '', value: text}         | text",
-        // move (§4.4, A.6, A.7)
+        // Cases for the move operation (RFC 6902 §4.4, A.6, A.7).
         "{a: {b: 1}, c: {}} | {op: move, from: /a/b, path: /c/d}           | {a: {}, c: {d: 1}}",
         "{a: [1, 2, 3, 4]}  | {op: move, from: /a/1, path: /a/3}           | {a: [1, 3, 4, 2]}",
         "{a: [1, 2, 3]}     | {op: move, from: /a/0, path: /a/-}           | {a: [2, 3, 1]}",
@@ -53,17 +53,17 @@ class JsonPatchTest {
         "{a: {b: 1}}        | {op: move, from: /a/b, path: ''}             | 1",
         "{a: 1}             | {op: move, from: /a, path: /a}               | {a: 1}",
         "{a: 1, ab: 2}      | {op: move, from: /a, path: /ab}              | {ab: 1}",
-        // copy (§4.5)
+        // Cases for the copy operation (RFC 6902 §4.5).
         "{a: {b: [1]}}      | {op: copy, from: /a/b, path: /c}             | {a: {b: [1]}, c: [1]}",
         "{a: [1, 2]}        | {op: copy, from: /a/0, path: /a/-}           | {a: [1, 2, 1]}",
         "{a: 1}             | {op: copy, from: '', path: /b}               | {a: 1, b: {a: 1}}",
-        // test (§4.6, A.8, A.14, A.15)
+        // Cases for the test operation (RFC 6902 §4.6, A.8, A.14, A.15).
         "{a: [x, {b: 2}]}   | {op: test, path: /a/1/b, value: 2}           | {a: [x, {b: 2}]}",
         "{a: {b: 1, c: 2}}  | {op: test, path: /a, value: {c: 2, b: 1}}    | {a: {b: 1, c: 2}}",
         "{a: 10}            | {op: test, path: /a, value: 1.0e1}           | {a: 10}",
         "{a: null}          | {op: test, path: /a, value: null}            | {a: null}",
         "[]                 | {op: test, path: '', value: []}              | []",
-        // pointers (RFC 6901)
+        // Cases for JSON pointer syntax (RFC 6901).
         "{a/b: 1}           | {op: replace, path: /a~1b, value: 2}         | {a/b: 2}",
         "{a~b: 1}           | {op: replace, path: /a~0b, value: 2}         | {a~b: 2}",
         "{a~1b: 1}          | {op: replace, path: /a~01b, value: 2}        | {a~1b: 2}",

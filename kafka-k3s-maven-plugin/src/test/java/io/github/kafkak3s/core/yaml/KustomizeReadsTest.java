@@ -67,7 +67,7 @@ class KustomizeReadsTest {
     for (String text : texts) {
       data.put("key-" + data.size(), text);
       if (!(text.startsWith("\t")
-          && text.contains("\n"))) { // Kustomize mangles these in annotations
+          && text.contains("\n"))) { // Kustomize corrupts multi-line annotations that start with a tab.
         annotations.put("example.org/" + annotations.size(), text);
       }
       list.add(Map.of("name", text, "value", text));

@@ -327,7 +327,7 @@ class YamlReaderTest {
   void matchesSnakeYamlComposer(@ForAll("texts") String text) {
     Findings findings = new Findings();
     List<YamlNode> documents = YamlReader.readAll("f", text, YamlLimits.LANGUAGE, findings);
-    // SnakeYAML rejects tabs between tokens.
+    // Skip inputs with tabs, because SnakeYAML rejects tabs between tokens.
     if (findings.hasErrors() || text.indexOf('\t') >= 0) {
       return;
     }
@@ -346,8 +346,8 @@ class YamlReaderTest {
   }
 
   /**
-   * Ignores the scalar style, because SnakeYAML reads {@code ! ~} as null and kubectl reads it as a
-   * string.
+   * Returns whether the text spells YAML null. The scalar style is ignored, because SnakeYAML reads
+   * {@code ! ~} as null while kubectl reads it as a string.
    */
   private static boolean isNull(String text) {
     return List.of("", "~", "null", "Null", "NULL").contains(text);
@@ -448,7 +448,10 @@ class YamlReaderTest {
     }
   }
 
-  /** SnakeYAML's error messages quote the offending character. */
+  /**
+   * SnakeYAML's error messages quote the offending character, so the reader must replace control
+   * characters in them.
+   */
   @Test
   void messagesContainNoControlCharacters() {
     for (int c = 0; c < 0x100; c++) {

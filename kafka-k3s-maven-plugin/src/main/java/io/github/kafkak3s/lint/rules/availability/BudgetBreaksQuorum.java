@@ -61,7 +61,10 @@ public final class BudgetBreaksQuorum implements LintRule {
     }
   }
 
-  /** Reports a kured that reboots a node although the budget has blocked its drain. */
+  /**
+   * Reports a kured (Kubernetes reboot daemon) container that is configured to reboot a node even
+   * if the PodDisruptionBudget has blocked the node's drain.
+   */
   private static void checkKured(Workload workload, Reporter reporter) {
     workload.containers().stream()
         .filter(container -> container.image().repository().endsWith("/kured"))
@@ -89,7 +92,8 @@ public final class BudgetBreaksQuorum implements LintRule {
     for (KafkaNode node : tolerance.nodes()) {
       List<AllowedDisruptions> covering = new ArrayList<>(disruptions);
       covering.removeIf(each -> !each.budget().covers(node.workload(), node.index()));
-      // A pod with two budgets cannot be evicted.
+      // Count only pods that exactly one PodDisruptionBudget selects, because Kubernetes refuses to
+      // evict a pod that has several.
       if (covering.size() == 1) {
         covered.put(covering.get(0), covered.getOrDefault(covering.get(0), 0) + 1);
       }

@@ -20,7 +20,7 @@ public final class DefaultHeap implements TemplateRule {
   /** The default heap size of Kafka's start scripts and of the Kafka images. */
   private static final long DEFAULT_MEBIBYTES = 1024;
 
-  /** HotSpot rejects a smaller heap with "Too small maximum heap". */
+  /** The minimum heap size in MiB. HotSpot rejects a smaller heap with "Too small maximum heap". */
   private static final int MIN_HEAP_MEBIBYTES = 2;
 
   private static final String REJECTED =

@@ -32,7 +32,7 @@ public final class ExecProbeStartsJvm implements TemplateRule {
     for (Probe probe : Probe.all(node.container())) {
       if (!node.image().hasJava()
           || probe.field().equals("readinessProbe") && InSyncProbe.isUsedBy(node)) {
-        continue; // This probe runs the tool only until the replicas are in sync.
+        continue; // Skip the in-sync readiness probe, which runs a Kafka tool only until the replicas are in sync.
       }
       for (YamlScalar word : probe.command()) {
         if (word.text().matches(SEARCH_PROGRAM)) {
@@ -66,7 +66,7 @@ public final class ExecProbeStartsJvm implements TemplateRule {
     int timeout = probe.number("timeoutSeconds");
     boolean isTooShort = timeout <= 1;
     if (!isTooShort && probe.field().equals("startupProbe")) {
-      return; // A startup probe runs only until the pod has started.
+      return; // Do not report a startup probe, because it runs only until the pod has started.
     }
     Reporter.FindingBuilder report = reporter
         .at(

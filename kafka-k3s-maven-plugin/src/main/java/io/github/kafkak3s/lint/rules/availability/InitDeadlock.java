@@ -32,8 +32,9 @@ record InitDeadlock(String container, String address, Place place) {
       "\\b(?:exit|break|return|timeout|kill|trap|test)\\b|\\[|\\(\\(|\\|\\||&&|(?<![>&])&(?![>&])");
 
   /**
-   * Returns the first deadlocked wait if every pod of the workload waits, so that no pod ever opens
-   * the port.
+   * Returns the first init container command that waits for a port of its own workload. Returns
+   * empty unless every pod of the workload waits like this, which means that no pod ever opens the
+   * port.
    */
   static Optional<InitDeadlock> of(ManifestModel bundle, Workload workload) {
     for (Container container : workload.initContainers()) {

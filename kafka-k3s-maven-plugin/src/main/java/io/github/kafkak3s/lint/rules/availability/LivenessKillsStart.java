@@ -18,8 +18,8 @@ public final class LivenessKillsStart implements TemplateRule {
   private static final long MIN_SECONDS = 300;
 
   /**
-   * The minimum seconds that any startup probe should allow, enough to start the JVM and read the
-   * logs on half a core.
+   * The minimum time in seconds that any startup probe should allow. It is enough to start the JVM
+   * and read the logs on half a CPU core.
    */
   private static final long MIN_STARTUP_SECONDS = 60;
 
@@ -47,7 +47,8 @@ public final class LivenessKillsStart implements TemplateRule {
     long budget = first.get().budgetSeconds()
         + early.map(probe -> probe.number("initialDelaySeconds")).orElse(0);
     String help = help(first.get(), Math.max(timeout.orElse(0L) / 1000 + 1, secondsToRead(node)));
-    // A single combined node does not wait for other voters.
+    // Skip a single combined broker and controller, because it does not wait for other quorum
+    // voters.
     if (timeout.isPresent()
         && early.isEmpty()
         && reporter.bundle().nodes().size() > 1

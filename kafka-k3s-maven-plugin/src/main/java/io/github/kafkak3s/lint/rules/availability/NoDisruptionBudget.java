@@ -17,7 +17,10 @@ import java.util.Set;
  * node drains.
  */
 public final class NoDisruptionBudget implements ClusterRule {
-  /** Limits the pairwise comparison on very large input. Two pods of each template are compared. */
+  /**
+   * The maximum number of pods that are compared pairwise, which bounds the run time on very large
+   * input. At most two pods of each pod template are compared.
+   */
   private static final int MAX_PODS = 100;
 
   @Override

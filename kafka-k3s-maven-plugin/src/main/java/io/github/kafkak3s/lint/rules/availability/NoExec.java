@@ -65,8 +65,8 @@ public final class NoExec implements TemplateRule {
 
   /**
    * Returns whether a shell started with {@code -c} may implicitly exec the last command of its
-   * script. As measured, bash 5.2 does, BusyBox 1.35 does only if no further line follows (not even
-   * an empty line), and dash 0.5.12 never does.
+   * script. In tests, bash 5.2 did so, BusyBox 1.35 did so only if no further line followed (not
+   * even an empty line), and dash 0.5.12 never did.
    */
   private static boolean execsLastCommand(Container container, LocatedText script) {
     List<YamlScalar> words = container.commandLine();

@@ -13,8 +13,8 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * KK7009: reports containers without a memory limit. A container that has no memory request either
- * is killed first; a limit also serves as the default request.
+ * KK7009: reports containers without a memory limit. A container that also lacks a memory request
+ * is killed first when its node runs out of memory. Kubernetes uses a limit as the default request.
  */
 public final class NoResources implements TemplateRule {
   @Override

@@ -62,7 +62,8 @@ public final class NoSpareNode implements LintRule {
   private static void check(
       List<KafkaNode> group, long nodes, ManifestModel bundle, Reporter reporter) {
     int pods = pods(group);
-    // KK7015 reports pods that no node accepts. A single pod needs no spare node.
+    // Report nothing if no Kubernetes node accepts the pods (KK7015 covers that), if a spare node
+    // exists, or if there is only one pod.
     if (nodes == 0 || pods < nodes || pods == 1) {
       return;
     }

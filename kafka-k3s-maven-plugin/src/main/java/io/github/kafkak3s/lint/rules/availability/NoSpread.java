@@ -25,7 +25,10 @@ import java.util.Set;
  * they have no anti-affinity.
  */
 public final class NoSpread implements ClusterRule {
-  /** Limits the pairwise comparison of pod templates on very large input. */
+  /**
+   * The maximum number of pod templates that are compared pairwise, which bounds the run time on
+   * very large input.
+   */
   private static final int MAX_TEMPLATES = 100;
 
   /** The Kafka nodes whose placement is checked together. */

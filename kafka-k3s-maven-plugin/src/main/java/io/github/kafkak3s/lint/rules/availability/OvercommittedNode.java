@@ -28,7 +28,10 @@ public final class OvercommittedNode implements LintRule {
 
   private static final BigDecimal AGENT = BigDecimal.valueOf(275_000_000L);
 
-  /** The kubelet of K3s evicts pods if less than 5 % of a disk is free. */
+  /**
+   * The fraction of a disk that pods can use. The kubelet of K3s evicts pods if less than 5 % of a
+   * disk is free.
+   */
   private static final BigDecimal USABLE_DISK = new BigDecimal("0.95");
 
   @Override

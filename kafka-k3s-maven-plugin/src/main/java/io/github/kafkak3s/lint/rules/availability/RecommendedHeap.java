@@ -36,8 +36,8 @@ record RecommendedHeap(
   private static final int MIN_HEAP = 128;
 
   /**
-   * A broker does not benefit from a larger heap, because it reads and writes through the page
-   * cache.
+   * The largest recommended heap in MiB. A broker does not benefit from a larger heap, because it
+   * reads and writes through the page cache.
    */
   private static final long MAX_HEAP = 6 * 1024;
 

@@ -15,7 +15,10 @@ import java.util.Set;
 /** KK9012: reports sync options that delete and recreate objects that hold data. */
 public final class DangerousSyncOption implements LintRule {
   private static final Set<String> KINDS_WITH_DATA = Set.of("StatefulSet", "PersistentVolumeClaim");
-  /** {@code Replace=true} deletes objects only in combination with this option. */
+  /**
+   * The Argo CD sync option that forces an update. {@code Replace=true} deletes objects only in
+   * combination with this option.
+   */
   private static final String FORCE = "Force=true";
 
   private static final String FLUX_FORCE_ANNOTATION = "kustomize.toolkit.fluxcd.io/force";
