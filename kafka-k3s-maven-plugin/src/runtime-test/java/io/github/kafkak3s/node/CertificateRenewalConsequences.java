@@ -75,7 +75,8 @@ class CertificateRenewalConsequences {
         .with("ssl.truststore.type", "PEM")
         .with("ssl.truststore.location", nodes.root().resolve("volume/ca.crt").toString())
         .with("listener.name.broker.ssl.client.auth", "required")
-        // Close idle connections quickly, so none survives from the last election.
+        // Close idle connections quickly, so that no connection from the last leader election is
+        // still open when the certificate expires.
         .with("connections.max.idle.ms", "10000")
         .with("default.replication.factor", "3")
         .with("min.insync.replicas", "2");

@@ -157,7 +157,7 @@ class EmptyDiskTest {
     assertForms();
   }
 
-  /** The node has several disks, and only its metadata disk was lost. */
+  /** Covers a Kafka node that has several disks and lost only its metadata disk. */
   @Test
   void requiresManualPermissionIfAnyDiskHoldsRecords() throws Exception {
     Files.createDirectories(disk(2).resolve("orders-0"));
@@ -171,8 +171,8 @@ class EmptyDiskTest {
   }
 
   /**
-   * If formatted with its static voter list, the node would elect itself and ignore the real
-   * quorum.
+   * If the original voter of a scaled-up cluster were formatted with its static voter list, it
+   * would elect itself and ignore the real quorum.
    */
   @Test
   void originalVoterOfScaledUpClusterWaitsWhileControllerIsDown() throws Exception {

@@ -12,7 +12,10 @@ import java.util.Optional;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** The file contents in these tests are those that released versions have written. */
+/**
+ * Tests reading and writing the {@code may-format} file, using file contents that released versions
+ * of the plugin have written.
+ */
 class FormatPermissionTest {
   private static final String WITH_IDENTITY =
       "the other controllers run and have all metadata\nid\n0@kafka-0:9093:directory\n";

@@ -116,7 +116,8 @@ public class FormingConsequences {
       replace(cluster, traffic, others.get(0), "a follower");
       replace(cluster, traffic, leader(cluster), "the active controller");
 
-      // While the third voter is down, the committed metadata cannot be determined.
+      // While the third voter is down, the controller that lost its disk cannot determine which
+      // metadata was committed, so it must wait.
       traffic.nextPause();
       String away = others.get(1);
       String lost = others.get(0);
@@ -134,7 +135,10 @@ public class FormingConsequences {
     }
   }
 
-  /** Starts no broker, because dedicated controllers cannot rely on a broker to relay the check. */
+  /**
+   * This test starts no broker, because dedicated controllers must be able to query the quorum
+   * without a broker relaying the request.
+   */
   @Reproduces(
       value = {},
       from = "4.1")
@@ -155,7 +159,10 @@ public class FormingConsequences {
     }
   }
 
-  /** Formatting a new disk waits for a new metadata record, which an idle leader never appends. */
+  /**
+   * Before it formats a new disk, a controller waits for the quorum leader to append a metadata
+   * record. An idle leader appends none until the test creates a topic.
+   */
   @Reproduces(
       value = {},
       from = "4.1")
@@ -243,7 +250,8 @@ public class FormingConsequences {
   }
 
   /**
-   * A scaled-up quorum identifies voters by directory ID, and the first node lists no other voter.
+   * A scaled-up cluster needs its own recovery test: its quorum identifies voters by directory ID,
+   * and the config of its first Kafka node lists no other voter.
    */
   @Reproduces(
       value = {},

@@ -32,7 +32,10 @@ class NewClusterCheckTest {
         NewClusterCheck.of(Disk.EMPTY, true, Map.of(), answers(Disk.EMPTY, "process")));
   }
 
-  /** Between the two processes, the controller may have been formatted and may have voted. */
+  /**
+   * If a controller restarted between two rounds of handshakes, it may have formatted its disk and
+   * voted in the meantime.
+   */
   @Test
   void waitsIfControllerRestartedBetweenRounds() {
     assertEquals(

@@ -8,7 +8,10 @@ import org.apache.kafka.common.message.DescribeQuorumResponseData.PartitionData;
 import org.apache.kafka.common.message.DescribeQuorumResponseData.ReplicaState;
 import org.junit.jupiter.api.Test;
 
-/** In each quorum, voter 0 has lost its disk and voter 1 is the leader. */
+/**
+ * Tests when a voter may rejoin the quorum with an empty disk. In each test, voter 0 has lost its
+ * disk and voter 1 is the leader.
+ */
 class RejoinCheckTest {
   private static final PartitionData FIRST = quorum(90, 100, 100, 100, 100);
 

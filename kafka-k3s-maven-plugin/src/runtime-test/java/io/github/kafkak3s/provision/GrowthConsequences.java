@@ -256,7 +256,10 @@ public class GrowthConsequences {
     }
   }
 
-  /** The quorum does not change, so this works on every release. */
+  /**
+   * Adding dedicated brokers does not change the controller quorum, so this test runs on every
+   * Kafka release.
+   */
   @Reproduces({})
   void scalesDedicatedBrokersToThree(String release) throws Exception {
     String three = dedicatedRolesYaml(release, false, 1, 3);

@@ -23,7 +23,10 @@ import org.apache.kafka.common.TopicPartition;
 class PlannerPropertiesTest {
   private static final String SEED = "20260101";
 
-  /** A random cluster with racks, lagging replicas, stopped brokers, small disks and any goals. */
+  /**
+   * A random cluster with racks, lagging replicas, stopped brokers, small disks and random
+   * placement goals.
+   */
   private static final class Scenario {
     private final String[] racks;
     private final SimulatedCluster cluster;
@@ -107,7 +110,10 @@ class PlannerPropertiesTest {
     }));
   }
 
-  /** A rack may be given up only if it has no running broker that stays, or the factor drops. */
+  /**
+   * A partition may lose its replica in a rack only if that rack has no running broker that stays
+   * in the cluster, or if the replication factor is lowered.
+   */
   @Property(seed = SEED)
   void neverLowersRackDiversity(@ForAll long seed) {
     Scenario scenario = new Scenario(seed);
@@ -119,7 +125,8 @@ class PlannerPropertiesTest {
     scenario.settle(plan -> plan.moves().forEach((partition, target) -> {
       List<Integer> keepable = new ArrayList<>(partition.replicas());
       keepable.removeIf(id -> !running.contains(id) || !usableRacks.contains(scenario.racks[id]));
-      // A replica that cannot leave yet takes a place, whatever its rack.
+      // A replica on a leaving or stopped broker that cannot be moved yet still counts toward the
+      // replication factor, regardless of its rack.
       long stuck = target.stream()
           .filter(id -> scenario.goals.isLeaving(id) || !running.contains(id))
           .count();

@@ -26,7 +26,10 @@ import java.util.concurrent.TimeUnit;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.DynamicTest;
 
-/** The provisioner jar applies topics to a real broker. The cases share it, but no topics. */
+/**
+ * Test cases in which the provisioner jar applies topics to a real broker. The cases share one
+ * broker, but each case uses its own topics.
+ */
 final class ProvisionCases {
   private static final String DONE = "The cluster matches the declared state.\n";
   private static final Path PROGRAM =
@@ -183,7 +186,8 @@ final class ProvisionCases {
     run(0, "topic kept", "topic gone.soon");
     assertEquals(DONE, run(0, "topic kept"));
     assertEquals(new LabClient.Topic(1, 1), client.describeTopic("gone.soon"));
-    // The new name collides with the old one.
+    // Kafka treats the topic names gone.soon and gone_soon as colliding, so the old topic must be
+    // deleted first.
     assertEquals(
         "delete topic gone.soon\ncreate topic gone_soon\n" + DONE,
         run(0, "topic gone.soon absent", "topic gone_soon"));
@@ -199,7 +203,10 @@ final class ProvisionCases {
     assertEquals(new LabClient.Topic(1, 1), client.describeTopic("--all"));
   }
 
-  /** The broker rejects this value. In a real project, generate would have rejected it. */
+  /**
+   * Uses a topic config value that the broker rejects. In a real project, the generate goal would
+   * already have rejected the value.
+   */
   private void continuesAfterFailure() throws Exception {
     String output = run(IMPOSSIBLE, "topic before", "topic broken retention.ms=x", "topic after");
     assertTrue(output.contains("create topic before\n"), output);
@@ -236,7 +243,10 @@ final class ProvisionCases {
     assertEquals(new LabClient.Topic(1, 1), client.describeTopic("meanwhile"));
   }
 
-  /** The init container must end although the second replica has no broker to go to yet. */
+  /**
+   * The provisioner's init container must finish even if no broker is available yet for a topic's
+   * second replica.
+   */
   private void appliesWithoutMoving() throws Exception {
     run(0, "topic few replicas=1");
     String[] state = {"topic few replicas=2", "topic another"};

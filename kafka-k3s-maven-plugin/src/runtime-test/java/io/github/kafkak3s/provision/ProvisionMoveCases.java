@@ -47,10 +47,13 @@ final class ProvisionMoveCases {
   private static final String MAIN = "io.github.kafkak3s.provision.Provision";
   private static final String ORDERS = "topic orders partitions=4 replicas=3";
 
-  /** Has fewer replicas than the cluster's {@code min.insync.replicas}. */
+  /** Declares a topic with fewer replicas than the cluster's {@code min.insync.replicas}. */
   private static final String CACHE = "topic cache partitions=4 replicas=1";
 
-  /** Slow enough that a copy is still running when the test acts. */
+  /**
+   * A replication throttle that is low enough for a replica to still be copying when the test takes
+   * its next step.
+   */
   private static final String SLOW = "throttle 10000";
 
   private static final int RECORDS_PER_PARTITION = 30;
@@ -188,7 +191,10 @@ final class ProvisionMoveCases {
     admin.deleteTopics(List.of("late")).all().get();
   }
 
-  /** The state has no {@code added} line, as after {@code git revert}. */
+  /**
+   * Tests that a drained broker gets replicas again even though the desired state has no {@code
+   * added} line, as is the case after {@code git revert}.
+   */
   private void refillsAfterRevert() throws Exception {
     start(ORDERS, CACHE).end(0);
     assertEquals(3, replicaCounts("orders").get(3));

@@ -345,7 +345,10 @@ final class ProvisionUserCases {
     }
   }
 
-  /** The broker rejects this value. In a real project, generate would have rejected it. */
+  /**
+   * Uses a topic config value that the broker rejects. In a real project, the generate goal would
+   * already have rejected the value.
+   */
   private void continuesAfterFailure() throws Exception {
     declare("patient", "patient");
     List<String> output = run(

@@ -10,7 +10,10 @@ import java.util.Set;
 import java.util.TreeMap;
 import org.apache.kafka.common.TopicPartition;
 
-/** The input of the planner, to which plans are applied the way Kafka completes reassignments. */
+/**
+ * A simulated cluster that provides the planner's input and applies its plans the way Kafka
+ * completes reassignments.
+ */
 final class SimulatedCluster {
   /** More batches than any test needs; reaching it means that the planner does not terminate. */
   private static final int MAX_BATCHES = 2_000;

@@ -47,8 +47,8 @@ final class Answer {
   }
 
   /**
-   * Returns whether both answers come from the same process, whose disk was therefore unformatted
-   * the whole time in between.
+   * Returns whether both answers report an unformatted disk and come from the same process. If so,
+   * that controller's disk was unformatted for the whole time between the answers.
    */
   boolean isFromSameProcess(Answer other) {
     return other != null && isUnformatted() && other.isUnformatted() && detail.equals(other.detail);

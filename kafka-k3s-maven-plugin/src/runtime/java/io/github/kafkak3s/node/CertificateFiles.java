@@ -28,8 +28,8 @@ final class CertificateFiles {
   private static final long PAUSE_SECONDS = 5;
 
   /**
-   * One instance per directory. Kafka creates an engine factory for each listener and client, and
-   * all of them must share the last valid certificate.
+   * The watchers, one per certificate directory. Kafka creates an SSL engine factory for each
+   * listener and client, and all factories must share the last valid certificate.
    */
   private static final Map<Path, CertificateFiles> ALL = new ConcurrentHashMap<>();
 
@@ -97,8 +97,8 @@ final class CertificateFiles {
   }
 
   /**
-   * Reports a new CA. The certificate is used anyway: its predecessor will expire, and pods that
-   * restart can only use the new certificate.
+   * Logs and records that the CA has changed. The new certificate is used anyway, because the
+   * previous certificate will expire and pods that restart can only use the new certificate.
    */
   private void recordCaChange() {
     String line = "The CA in " + directory

@@ -74,7 +74,9 @@ final class ControllerFile {
     return controllers;
   }
 
-  /** Returns whether this node is one of the original voters of a quorum that was scaled up. */
+  /**
+   * Returns whether this Kafka node was already a voter before the controller quorum was scaled up.
+   */
   boolean isScaledUp() {
     return !list(VOTERS).isEmpty() && !list(SERVERS).isEmpty();
   }

@@ -77,7 +77,7 @@ final class ControllerPort {
         closed.getOutputStream().write(line.getBytes(StandardCharsets.UTF_8));
       }
     } catch (IOException e) {
-      // The client retries.
+      // The connection error can be ignored, because the other controller retries the handshake.
     }
   }
 

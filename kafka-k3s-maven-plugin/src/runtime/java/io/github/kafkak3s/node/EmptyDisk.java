@@ -35,7 +35,10 @@ public final class EmptyDisk {
   private static final String METADATA = "__cluster_metadata-0";
   private static final long PAUSE_MILLIS = 500;
 
-  /** How long a permitted majority waits for the remaining controllers to get permission too. */
+  /**
+   * How long a controller waits for the remaining controllers to get permission to format their
+   * disks, once a majority has that permission.
+   */
   private static final long MINORITY_WAIT_NANOS = TimeUnit.SECONDS.toNanos(10);
 
   /** The waiting time after which log messages point to the runbook. */
@@ -101,16 +104,16 @@ public final class EmptyDisk {
     if (identity.isPresent()) {
       VoterDisk.format(file, identity.get());
     }
-    // This directory marks the disk as formatted. The permission must be gone before the first
-    // vote.
+    // The metadata directory marks the disk as formatted. The may-format file must be deleted
+    // before this controller votes for the first time.
     Files.createDirectories(disk.resolve(METADATA));
     permission.delete();
   }
 
   /**
-   * Returns whether a usable permission exists. After a scale-up, a node formatted with only the
-   * original voter list would elect itself. Such a node also needs a voter identity, unless no
-   * other controller has metadata.
+   * Returns whether this controller has a usable permission to format its disk. After a scale-up, a
+   * node formatted with only the original voter list would elect itself. Such a node therefore also
+   * needs a voter identity, unless no other controller has metadata.
    */
   private boolean isPermitted(Map<String, Answer> now) throws IOException {
     return permission.exists()
@@ -165,7 +168,8 @@ public final class EmptyDisk {
       if (1 + permitted + running >= majority) {
         end = end == 0 ? System.nanoTime() + MINORITY_WAIT_NANOS : end;
         if (running > 0 || permitted == now.size() || System.nanoTime() > end) {
-          // Keep answering briefly, so that the other controllers see this permission too.
+          // Keep answering handshakes briefly, so that the other controllers also see that this
+          // controller may format its disk.
           Thread.sleep(running > 0 ? 0 : 2 * PAUSE_MILLIS);
           return;
         }
@@ -210,7 +214,8 @@ public final class EmptyDisk {
   }
 
   /**
-   * Logs why the controller is waiting, with the other controllers' states, if that has changed.
+   * Logs why this controller is waiting, together with the other controllers' states. Does not
+   * repeat an unchanged message.
    */
   private void log(String reason, Map<String, Answer> answers) {
     StringBuilder text = new StringBuilder(file.pod() + " " + reason + ".");

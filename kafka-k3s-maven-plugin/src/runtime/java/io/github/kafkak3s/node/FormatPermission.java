@@ -17,7 +17,10 @@ import java.util.Optional;
  * administrator grants permission by creating an empty file.
  */
 final class FormatPermission {
-  /** The reasons for a permission. Their texts are stored on disk and must not change. */
+  /**
+   * The reasons why a controller may format its disk. The text of each reason is stored on disk and
+   * must not change.
+   */
   enum Reason {
     NEW_CLUSTER("all controllers have empty disks: this is a new cluster"),
     QUORUM_CAUGHT_UP("the other controllers run and have all metadata"),

@@ -71,6 +71,6 @@ public final class MountedCertificate implements SslEngineFactory {
 
   @Override
   public void close() {
-    // Open connections keep their engines.
+    // There is nothing to close, because open connections keep using their SSL engines.
   }
 }

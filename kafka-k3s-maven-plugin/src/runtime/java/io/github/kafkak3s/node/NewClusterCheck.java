@@ -3,7 +3,10 @@ package io.github.kafkak3s.node;
 import io.github.kafkak3s.node.Answer.Disk;
 import java.util.Map;
 
-/** Whether controllers with empty disks may form a new cluster. Only {@link #SAFE} allows it. */
+/**
+ * The result of checking whether controllers with empty disks may form a new cluster. Only {@link
+ * #SAFE} allows a new cluster.
+ */
 enum NewClusterCheck {
   /** All disks were empty at the same moment. */
   SAFE,

@@ -30,8 +30,8 @@ final class OwnReplicas {
   private static final int CONNECT_MS = 1_000;
 
   /**
-   * The time after which a leaderless partition no longer blocks readiness. Its leader may be
-   * permanently lost, or may be the next broker in the same rolling update.
+   * The time after which a partition without a leader no longer blocks readiness. The partition's
+   * leader may be permanently lost, or may be the next broker in the same rolling update.
    */
   private static final long LEADER_SECONDS = 60;
 
@@ -39,7 +39,10 @@ final class OwnReplicas {
   private final String pod;
   private final int id;
 
-  /** The number of local replicas of each topic that has not been seen in sync yet. */
+  /**
+   * The number of replicas on this broker, keyed by topic, for the topics that have not yet been
+   * seen in sync.
+   */
   private Map<String, Integer> pending;
 
   private int replicas;
@@ -78,7 +81,7 @@ final class OwnReplicas {
           ? Optional.empty()
           : Optional.of(pod + " copies " + behind + " of " + replicas + " partitions");
     } catch (ExecutionException e) {
-      close(); // A new client picks up a renewed certificate.
+      close(); // Discard the admin client, so that the next attempt creates a client that uses any renewed certificate.
       return Optional.of(pod + " does not respond: " + e.getCause());
     } catch (IOException | RuntimeException e) {
       return Optional.of("the replicas of " + pod + " are unknown: " + e);

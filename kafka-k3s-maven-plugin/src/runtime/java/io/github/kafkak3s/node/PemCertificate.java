@@ -113,7 +113,8 @@ final class PemCertificate {
   }
 
   /**
-   * Returns whether clients that trust only the CAs of the previous certificate reject this one.
+   * Returns whether this certificate would be rejected by clients that trust only the CAs of the
+   * previous certificate.
    */
   boolean changesCaOf(PemCertificate last) {
     return last.trustError.isEmpty() && trustError(chain, last.authorities).isPresent();
@@ -134,7 +135,7 @@ final class PemCertificate {
       signature.initVerify(chain[0].getPublicKey());
       return signature.verify(signed);
     } catch (GeneralSecurityException e) {
-      return false; // The keys differ in algorithm or size.
+      return false; // The private key and the certificate's public key differ in algorithm or size.
     }
   }
 

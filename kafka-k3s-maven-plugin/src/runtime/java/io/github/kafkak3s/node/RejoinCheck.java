@@ -6,8 +6,8 @@ import org.apache.kafka.common.message.DescribeQuorumResponseData.PartitionData;
 import org.apache.kafka.common.message.DescribeQuorumResponseData.ReplicaState;
 
 /**
- * Whether a voter may rejoin a running quorum with an empty disk. {@link RunningQuorum} explains
- * the condition.
+ * The result of checking whether a voter may rejoin a running quorum with an empty disk. {@link
+ * RunningQuorum} explains when rejoining is safe.
  */
 final class RejoinCheck {
   /** The possible results. Only {@link #SAFE} allows formatting. */
@@ -74,7 +74,9 @@ final class RejoinCheck {
     return outcome;
   }
 
-  /** Returns the missing condition, for the log message "waits until …". */
+  /**
+   * Returns the condition that is not yet met, worded to complete the log message "waits until …".
+   */
   String awaited() {
     return awaited;
   }

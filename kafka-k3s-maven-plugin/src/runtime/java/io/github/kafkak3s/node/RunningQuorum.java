@@ -97,9 +97,9 @@ final class RunningQuorum {
   }
 
   /**
-   * Returns an identity for a dynamic quorum without a leader, whose voters cannot be queried. It
-   * lists this node and a nonexistent voter. This node then cannot win an election, and learns the
-   * real voters from the log of the next leader.
+   * Returns a voter identity for the case that a dynamic quorum has no leader, so that the real
+   * voters cannot be queried. The identity lists this node and a nonexistent voter. This node then
+   * cannot win an election, and learns the real voters from the log of the next leader.
    */
   VoterIdentity identityWithoutLeader(String running) throws IOException {
     return new VoterIdentity(
@@ -113,8 +113,8 @@ final class RunningQuorum {
   }
 
   /**
-   * DescribeCluster is available here, because a dynamic quorum needs metadata version 3.9 or
-   * later.
+   * Queries a controller for the cluster id. Controllers accept the DescribeCluster request here,
+   * because a dynamic quorum needs metadata version 3.9 or later.
    */
   private String clusterId(String address) throws IOException {
     DescribeClusterRequest request = new DescribeClusterRequest(

@@ -21,8 +21,9 @@ import org.apache.kafka.common.serialization.StringDeserializer;
 import org.apache.kafka.common.serialization.StringSerializer;
 
 /**
- * Keeps the provisioner from creating an empty topic in place of one that can be restored. The
- * class {@code Ledger} of {@code backup.jar} defines the topic that is read here.
+ * Prevents the provisioner from recreating a missing topic as an empty topic if it can be restored
+ * from a backup. This class reads the backup ledger topic, which the class {@code Ledger} in {@code
+ * backup.jar} defines.
  */
 final class BackupGuard {
   private static final TopicPartition LEDGER = new TopicPartition("__kafka_k3s_backup", 0);
@@ -48,7 +49,10 @@ final class BackupGuard {
     }
   }
 
-  /** Returns the declared topics without those that have vanished, and reports the latter. */
+  /**
+   * Returns the declared topics, excluding topics that have a backup but no longer exist in the
+   * cluster. Reports each excluded topic as a refused change.
+   */
   List<Item> withoutVanishedTopics(Admin admin, Changes changes)
       throws ExecutionException, InterruptedException {
     List<Item> topics = state.of("topic");
@@ -74,7 +78,10 @@ final class BackupGuard {
     return topics;
   }
 
-  /** Lets a topic that was deleted on purpose be declared again. */
+  /**
+   * Removes a deliberately deleted topic from the backup ledger, so that the topic can be declared
+   * and created again.
+   */
   private void forget(String topic) throws ExecutionException, InterruptedException {
     try (Producer<String, String> producer =
         new KafkaProducer<>(client, new StringSerializer(), new StringSerializer())) {

@@ -18,7 +18,10 @@ import org.apache.kafka.common.errors.TopicExistsException;
 final class Changes {
   /** The order in which changes are applied. */
   enum Stage {
-    /** New deny ACLs, and topic deletions, because the names may collide with new topics. */
+    /**
+     * Adds deny ACLs and deletes topics. Topics are deleted first because their names may collide
+     * with new topics.
+     */
     RESTRICT,
     /** Everything that belongs to no other stage. */
     SET,
@@ -63,7 +66,10 @@ final class Changes {
           || stage == Stage.FEATURES;
     }
 
-    /** Returns whether another run applied the change, and the comparison saw stale metadata. */
+    /**
+     * Returns whether the change failed because a concurrent provisioner run had already applied
+     * it, while this run still saw stale metadata.
+     */
     boolean isAlreadyApplied() {
       return cause instanceof TopicExistsException || cause instanceof InvalidPartitionsException;
     }
@@ -79,7 +85,10 @@ final class Changes {
     private final String description;
     private final Supplier<KafkaFuture<Void>> request;
 
-    /** Null if the controller's response is enough. */
+    /**
+     * Checks that the change has reached the brokers; null if the controller's response is
+     * sufficient.
+     */
     private final PropagationCheck check;
 
     private Change(

@@ -50,7 +50,10 @@ final class ClusterChanges {
     this.userServers = userServers;
   }
 
-  /** Returns whether a comparison has found growing topics, so their configs are not final. */
+  /**
+   * Returns whether config changes were postponed because some topics were still waiting for more
+   * replicas.
+   */
   boolean hasPostponedConfigs() {
     return hasPostponedConfigs;
   }
@@ -80,8 +83,9 @@ final class ClusterChanges {
   }
 
   /**
-   * Compares the cluster-wide defaults and the internal topics, and returns the comparison for the
-   * declared topics, which depends on those defaults. Defaults that are not declared are kept.
+   * Compares the cluster-wide default configs and the configs of internal topics. Returns a {@code
+   * TopicChanges} for comparing the declared topics, which depend on those defaults. Cluster-wide
+   * defaults that are not declared stay unchanged.
    */
   private TopicChanges compareInheritedConfigs(
       Admin admin, Changes changes, Map<String, Integer> growing)
@@ -106,7 +110,10 @@ final class ClusterChanges {
     return new TopicChanges(admin, changes, goals, growing, minIsr);
   }
 
-  /** Kafka's internal topics keep the minimum that they were created with on fewer brokers. */
+  /**
+   * Compares {@code min.insync.replicas} of Kafka's internal topics, which otherwise keep the value
+   * that they were created with when the cluster had fewer brokers.
+   */
   private void compareInternalTopics(Admin admin, Changes changes)
       throws ExecutionException, InterruptedException {
     Set<String> topics =

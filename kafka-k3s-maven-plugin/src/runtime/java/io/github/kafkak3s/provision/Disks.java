@@ -18,7 +18,10 @@ final class Disks {
     this.room = room;
   }
 
-  /** Kafka chooses the disk for a new replica, so a broker's fullest working disk is its limit. */
+  /**
+   * Queries the replica sizes and free space of the brokers. Kafka chooses the disk for a new
+   * replica, so a broker's usable space is that of its fullest working disk.
+   */
   static Disks read(Admin admin, Collection<Integer> brokers)
       throws ExecutionException, InterruptedException {
     Map<TopicPartition, Long> sizes = new HashMap<>();
@@ -36,8 +39,8 @@ final class Disks {
   }
 
   /**
-   * One batch of copies may use half of the free space, but never the last tenth of the disk, where
-   * the kubelet starts to evict pods.
+   * Returns how many bytes one batch of reassignments may copy to a disk: half of the free space,
+   * but never the last tenth of the disk, where the kubelet starts to evict pods.
    */
   static long room(long freeBytes, long totalBytes) {
     return Math.max(0, Math.min(freeBytes / 2, freeBytes - totalBytes / 10));

@@ -18,7 +18,10 @@ import org.apache.kafka.common.errors.UnknownTopicOrPartitionException;
 
 /** Reads and writes the config overrides of topics and brokers. */
 final class DynamicConfigs {
-  /** Kafka returns every property of a resource, so one response for all could fill the heap. */
+  /**
+   * The number of resources per DescribeConfigs request. Kafka returns every property of each
+   * resource, so a single response for all resources could fill the heap.
+   */
   private static final int RESOURCES_PER_REQUEST = 200;
 
   private final Admin admin;
@@ -46,7 +49,7 @@ final class DynamicConfigs {
     return overrides;
   }
 
-  /** Returns the properties that are set on each of some topics or running brokers. */
+  /** Returns the config overrides of each of the given topics or running brokers. */
   Map<ConfigResource, Map<String, String>> overrides(Collection<ConfigResource> resources)
       throws ExecutionException, InterruptedException {
     Map<ConfigResource, Map<String, String>> overrides = new HashMap<>();
@@ -84,7 +87,7 @@ final class DynamicConfigs {
     try {
       admin.incrementalAlterConfigs(Map.of(resource, List.of(operation))).all().get();
     } catch (ExecutionException e) {
-      // A deleted topic needs no config.
+      // Ignore the error if the topic has been deleted, because its config no longer matters.
       if (!(e.getCause() instanceof UnknownTopicOrPartitionException)) {
         throw e;
       }

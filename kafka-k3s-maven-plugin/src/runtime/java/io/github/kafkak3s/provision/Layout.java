@@ -38,8 +38,8 @@ final class Layout {
   static Layout read(Admin admin) throws ExecutionException, InterruptedException {
     Map<Integer, String> racks = new HashMap<>();
     admin.describeCluster().nodes().get().forEach(broker -> racks.put(broker.id(), broker.rack()));
-    // Read first: in the other order, a reassignment that ends in between looks like extra
-    // replicas.
+    // Read the reassignments before the topics. In the opposite order, a reassignment that
+    // completes between the two requests would look like extra replicas.
     Map<TopicPartition, PartitionReassignment> running =
         admin.listPartitionReassignments().reassignments().get();
     List<Partition> partitions = new ArrayList<>();

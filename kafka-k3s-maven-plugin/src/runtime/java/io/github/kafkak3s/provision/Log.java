@@ -13,7 +13,10 @@ final class Log {
     this.out = out;
   }
 
-  /** Returns the messages of an error and its causes; for TLS, only the innermost is useful. */
+  /**
+   * Returns the messages of an exception and its causes. The causes are included because only the
+   * innermost message of a TLS error is useful.
+   */
   static String reason(Throwable error) {
     StringBuilder text = new StringBuilder(String.valueOf(error.getMessage()));
     for (Throwable cause = error.getCause(); cause != null; cause = cause.getCause()) {

@@ -11,12 +11,12 @@ import org.apache.kafka.clients.admin.ConfigEntry;
 import org.apache.kafka.clients.admin.ConfigEntry.ConfigSource;
 
 /**
- * Keeps topics writable that have fewer replicas than their {@code min.insync.replicas}.
- *
- * <p>Kafka caps that minimum at the number of replicas, but counts a replica as soon as its copy
- * starts. Writes with {@code acks=all} would then fail until the copy ends. So the cap is made
- * explicit during the move. If the mover is killed, the override stays; it equals the minimum that
- * was in effect before.
+ * Temporarily lowers {@code min.insync.replicas} during a move, so that topics with fewer replicas
+ * than that minimum stay writable. <p>Kafka caps the minimum at the number of replicas, but counts
+ * a new replica as soon as copying starts. Writes with {@code acks=all} would then fail until
+ * copying ends, so this class sets the capped value as a topic override during the move. If the
+ * mover is killed, the override remains; its value equals the minimum that was in effect before the
+ * move.
  */
 final class MinIsrCaps {
   private final Map<String, ConfigEntry> originals = new HashMap<>();

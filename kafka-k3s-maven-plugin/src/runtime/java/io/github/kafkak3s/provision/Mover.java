@@ -28,7 +28,10 @@ final class Mover {
     BLOCKED
   }
 
-  /** Small batches limit the extra disk space in use, and the work that a revert throws away. */
+  /**
+   * The size limit for a batch of reassignments. Small batches limit both the extra disk space in
+   * use and the copying that is wasted if the commit is reverted.
+   */
   static final Plan.Limit BATCH =
       (partitions, bytes) -> partitions >= 32 || (partitions >= 4 && bytes >= 256L << 20);
 
@@ -101,7 +104,10 @@ final class Mover {
     return finish(admin, layout, plan, stopped);
   }
 
-  /** Returns whether reassignments are in progress. One without a leader cannot progress. */
+  /**
+   * Cancels obsolete reassignments and returns whether any reassignment is still in progress.
+   * Partitions without a leader do not count, because their reassignments cannot progress.
+   */
   private boolean superviseRunningMoves(Admin admin, DynamicConfigs configs, Layout layout)
       throws ExecutionException, InterruptedException {
     reassignments.cancelObsolete(admin, layout, goals, underfilled.ids());
@@ -109,7 +115,8 @@ final class Mover {
         .filter(each -> each.hasLeader() && layout.reassignments().containsKey(each.id()))
         .collect(Collectors.toList());
     if (throttles.areSet()) {
-      // The init container of a new pod removes the caps of declared topics.
+      // Lower min.insync.replicas again, because the init container of a new provisioner pod
+      // removes these temporary overrides from declared topics.
       minIsrCaps.set(configs, moving);
     }
     return !moving.isEmpty();
@@ -179,7 +186,10 @@ final class Mover {
         .collect(Collectors.toList());
   }
 
-  /** Kafka 3.9 cannot list stopped brokers, so this tries without knowing the registration. */
+  /**
+   * Unregisters a broker, ignoring the error if it is not registered. The registration is not
+   * checked first, because Kafka 3.9 cannot list stopped brokers.
+   */
   private void unregister(Admin admin, int id) throws ExecutionException, InterruptedException {
     try {
       admin.unregisterBroker(id).all().get();

@@ -26,13 +26,13 @@ enum Obstacle {
       "Only a removed broker has the records of %s. Keep its PVC, revert the removal, and wait"
           + " until the broker is drained.");
 
-  /** How the mover reacts once it has made all other moves. */
+  /** How the mover reacts to an obstacle after it has completed all other moves. */
   enum Effect {
-    /** It logs the obstacle and is done. */
+    /** The mover logs the obstacle and finishes. */
     NONE,
-    /** It tries again, because the obstacle usually clears by itself. */
+    /** The mover retries, because the obstacle usually clears by itself. */
     WAIT,
-    /** It fails, because the user has to act. */
+    /** The mover fails, because the user has to remove the obstacle. */
     FAIL
   }
 

@@ -21,7 +21,10 @@ import java.util.TreeSet;
  * </pre>
  */
 final class PlacementGoals {
-  /** Applies if the state has no {@code throttle} line; also the default of kafka.yaml. */
+  /**
+   * The replication throttle in bytes per second if the desired state has no {@code throttle} line.
+   * It equals the default in kafka.yaml.
+   */
   private static final long DEFAULT_THROTTLE = 50L << 20;
 
   private static final String ALL_OTHER_TOPICS = "*";

@@ -104,8 +104,9 @@ final class Planner {
   }
 
   /**
-   * Removes staying replicas beyond the factor. If leaving replicas take a rack with them, it also
-   * makes way for a copy in another rack, rather than keeping two replicas in one.
+   * Removes the replicas that exceed the replication factor from the target list. If replicas on
+   * leaving brokers would take a rack out of use, also frees a slot for a new replica in another
+   * rack, instead of keeping two replicas in the same rack.
    */
   private void removeSurplus(Partition partition, List<Integer> target, int factor) {
     int leaving = partition.replicas().size() - target.size();
@@ -120,7 +121,10 @@ final class Planner {
             .anyMatch(broker -> !replicas.contains(broker) && !layout.sharesRack(broker, replicas));
   }
 
-  /** Prefers a replica that shares its rack, then a follower, then the most loaded broker. */
+  /**
+   * Returns the best replica to remove. Prefers a replica that shares its rack with another
+   * replica, then a follower, then the replica on the most loaded broker.
+   */
   private Integer mostDispensable(Partition partition, List<Integer> replicas) {
     return Collections.max(
         replicas,
@@ -130,10 +134,11 @@ final class Planner {
   }
 
   /**
-   * Adds the least loaded brokers until the factor is reached or no broker is left. While an unused
-   * rack exists, only its brokers qualify: a full disk must not cost rack diversity.
+   * Adds the least loaded brokers to the target list until the replication factor is reached or no
+   * broker is left. If a rack has no replica yet, only brokers in such racks qualify, so that a
+   * full disk never reduces rack diversity.
    *
-   * @return false if a qualifying broker exists, but none has room
+   * @return false if a qualifying broker exists, but none has enough disk space
    */
   private boolean addReplicas(Partition partition, List<Integer> target, int factor) {
     while (target.size() < factor && !target.containsAll(available)) {
@@ -153,14 +158,18 @@ final class Planner {
     return true;
   }
 
-  /** Adds the replicas on leaving brokers that have no replacement to the target; returns them. */
+  /**
+   * Keeps the replicas on leaving brokers for which no replacement was found: adds those brokers to
+   * the target list and returns them.
+   */
   private List<Integer> keepLeavingReplicas(Partition partition, List<Integer> target, int factor) {
     List<Integer> leaving = new ArrayList<>(partition.replicas());
     leaving.removeIf(broker -> !goals.isLeaving(broker));
     boolean keepsAll = target.size() + leaving.size() <= factor;
     List<Integer> kept = new ArrayList<>();
     while (target.size() < factor && !leaving.isEmpty()) {
-      // If all stay, so does their order: a reassignment would change nothing of value.
+      // If all replicas on leaving brokers are kept, keep their order too, because reordering them
+      // would cause a pointless reassignment.
       Integer best = keepsAll
           ? leaving.get(0)
           : Collections.min(
@@ -174,7 +183,10 @@ final class Planner {
     return kept;
   }
 
-  /** Puts the staying broker first that is the preferred leader of the fewest other partitions. */
+  /**
+   * Moves the new preferred leader to the front of the target list. Among the brokers that are not
+   * leaving, chooses the preferred leader of the fewest other partitions.
+   */
   private void choosePreferredLeader(Partition partition, List<Integer> target) {
     int current = partition.replicas().get(0);
     Optional<Integer> best = staying(target).stream()
@@ -186,7 +198,11 @@ final class Planner {
     }
   }
 
-  /** Spreading is optional, so it must not compete with replicas that are catching up. */
+  /**
+   * Returns whether all remaining replicas are in sync, and records an obstacle for each partition
+   * where they are not. Rebalancing is optional, so it must not compete with replicas that are
+   * catching up.
+   */
   private boolean checkAllInSync() {
     for (Partition partition : layout.partitions()) {
       if (!staying(partition.replicas()).stream()

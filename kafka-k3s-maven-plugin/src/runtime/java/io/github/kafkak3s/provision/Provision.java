@@ -56,10 +56,13 @@ public final class Provision {
   private static final String MOVE_ONLY = "--move";
   private static final String MATCHES = "The cluster matches the declared state.";
 
-  /** How long changes are retried that fail with a temporary error. */
+  /** How long the provisioner retries changes that fail with a temporary error. */
   private static final Duration RETRY_TIMEOUT = Duration.ofMinutes(15);
 
-  /** A removed broker can register again if its container restarts before its pod is deleted. */
+  /**
+   * How long to keep watching after a broker was removed. The broker can register again if its
+   * container restarts before its pod is deleted.
+   */
   private static final Duration REMOVAL_WATCH = Duration.ofMinutes(3);
 
   private static final int CONNECT_MILLIS = 10_000;
@@ -141,10 +144,14 @@ public final class Provision {
     });
   }
 
-  /** Kafka places new topics on a draining broker too, so the watch lasts as long as the drain. */
+  /**
+   * Moves replicas and then keeps watching the cluster. Kafka also places new topics on a draining
+   * broker, so watching continues for as long as any broker is draining.
+   */
   private Exit moveAndWatch() throws InterruptedException, IOException {
     Mover mover = new Mover(state, goals, log);
-    // A restarted container needs the minimums that the init container had lowered for the copy.
+    // If this container has restarted, restore the lowered min.insync.replicas values that the init
+    // container had set for copying replicas.
     Exit exit = apply(admin -> cluster.compareConfigs(admin, cluster.growingTopics(admin)));
     exit = exit == Exit.DONE ? move(mover) : exit;
     long end = System.nanoTime() + (goals.removed().isEmpty() ? 0 : REMOVAL_WATCH.toNanos());
@@ -157,7 +164,7 @@ public final class Provision {
 
   private Exit move(Mover mover) throws InterruptedException, IOException {
     Progress progress = settle(mover);
-    // Minimums that had to wait for the new replicas can be raised now.
+    // The new replicas exist now, so apply the min.insync.replicas increases that were postponed.
     Exit exit = cluster.hasPostponedConfigs()
         ? apply(admin -> cluster.compareConfigs(admin, Map.of()))
         : Exit.DONE;
@@ -221,8 +228,8 @@ public final class Provision {
   }
 
   /**
-   * Logs failures and returns whether any is permanent. A change must fail twice for that, because
-   * a concurrent run may have applied it first.
+   * Logs failures and returns whether any is permanent. A failure counts as permanent only if the
+   * same change has failed twice, because a concurrent run may have applied the change first.
    */
   private boolean logFailures(List<Failure> failures, Set<String> failedBefore) {
     boolean isPermanent = failures.stream()
@@ -244,7 +251,10 @@ public final class Provision {
     }
   }
 
-  /** Returns a client that has reached the cluster; an unreachable one is reported quickly. */
+  /**
+   * Returns an admin client that has connected to the cluster. Fails after a short timeout if the
+   * cluster is unreachable.
+   */
   private Admin connect() throws ExecutionException, InterruptedException {
     Admin admin = Admin.create(client);
     try {

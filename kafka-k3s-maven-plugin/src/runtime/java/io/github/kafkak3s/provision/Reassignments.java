@@ -44,7 +44,11 @@ final class Reassignments {
     });
   }
 
-  /** Since Kafka 4.1 the controller can reject a move that stale metadata has made too large. */
+  /**
+   * Returns reassignment options that forbid unintended replication factor changes. Since Kafka
+   * 4.1, the controller then rejects a move that has too many replicas because it was planned from
+   * stale metadata.
+   */
   private static AlterPartitionReassignmentsOptions options(boolean changesFactor) {
     AlterPartitionReassignmentsOptions options = new AlterPartitionReassignmentsOptions();
     try {
@@ -57,8 +61,8 @@ final class Reassignments {
   }
 
   /**
-   * Cancels the copies that a later commit has made pointless: those to a leaving broker, and those
-   * that take a replica from a broker whose drain was reverted.
+   * Cancels reassignments that a later commit has made pointless: moves to a draining or removed
+   * broker, and moves away from a broker whose drain was reverted.
    */
   void cancelObsolete(Admin admin, Layout layout, PlacementGoals goals, Set<Integer> underfilled)
       throws ExecutionException, InterruptedException {

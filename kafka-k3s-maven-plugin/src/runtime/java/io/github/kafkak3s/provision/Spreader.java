@@ -23,7 +23,10 @@ final class Spreader {
     boolean tryOn(Partition partition, int from, int to);
   }
 
-  /** Two brokers, and the partitions of one topic that have not been tried for them. */
+  /**
+   * A source broker and a destination broker, with the partitions of one topic that have not yet
+   * been considered for a move between them.
+   */
   private static final class Route {
     private final int from;
     private final int to;
@@ -59,9 +62,9 @@ final class Spreader {
 
   void spread() {
     balance(plan.replicas(), this::moveReplica, false);
-    // Moving a replica may move a preferred leader, so leaders come last. Reordering copies
-    // nothing,
-    // so an underfilled broker may also hand back a surplus.
+    // Balance preferred leaders last, because moving a replica may also change a preferred leader.
+    // Changing leaders copies no data, so an underfilled broker may also give up surplus
+    // leadership.
     if (plan.moves().isEmpty()) {
       balance(plan.leaders(), this::moveLeader, true);
     }

@@ -39,7 +39,10 @@ final class Throttles {
         .collect(Collectors.toSet());
   }
 
-  /** Takes over the throttles that an interrupted mover has left, and applies today's rate. */
+  /**
+   * Takes over the throttles that an interrupted mover has left behind, and updates them to the
+   * currently configured rate.
+   */
   void adopt(
       DynamicConfigs configs, Layout layout, Map<ConfigResource, Map<String, String>> ofBrokers)
       throws ExecutionException, InterruptedException {
@@ -71,12 +74,12 @@ final class Throttles {
     });
   }
 
-  /** Returns whether the mover has throttles in place, which means that it is in a move. */
+  /** Returns whether the mover has set any throttles, which means that a move is in progress. */
   boolean areSet() {
     return !brokers.isEmpty();
   }
 
-  /** Throttles the copies of a batch instead of those of the previous batch. */
+  /** Throttles the new replicas of a batch, replacing the throttles of the previous batch. */
   void set(DynamicConfigs configs, Plan plan) throws ExecutionException, InterruptedException {
     removeFromTopics(configs);
     Map<String, List<String>> copies = new TreeMap<>();
@@ -100,7 +103,10 @@ final class Throttles {
     }
   }
 
-  /** Removes the throttles. A stopped broker keeps its rate, which alone has no effect. */
+  /**
+   * Removes the throttles. A stopped broker keeps its throttle rate setting, which has no effect
+   * unless a topic lists throttled replicas.
+   */
   void remove(DynamicConfigs configs, Set<Integer> running)
       throws ExecutionException, InterruptedException {
     removeFromTopics(configs);

@@ -140,7 +140,8 @@ final class TopicChanges {
         > replicas) {
       desired.put(MIN_IN_SYNC_REPLICAS_CONFIG, Integer.toString(replicas));
     }
-    // Throttles belong to the mover or the tool that runs a reassignment.
+    // Keep undeclared throttle configs, because they were set by the mover or by another tool that
+    // is running a reassignment.
     actual
         .keySet()
         .removeIf(key -> key.endsWith(".throttled.replicas") && !desired.containsKey(key));
@@ -148,7 +149,10 @@ final class TopicChanges {
         .compare(DynamicConfigs.topic(name), "topic " + name, desired, actual);
   }
 
-  /** Replicas are removed only if a commit has lowered the factor, never because of a mismatch. */
+  /**
+   * Refuses a declared replication factor that is lower than the actual one, unless a commit has
+   * explicitly lowered it. A mere mismatch never removes replicas.
+   */
   private void checkReplicationFactor(TopicDescription topic, Map<String, String> options)
       throws ExecutionException, InterruptedException {
     if (!options.containsKey(REPLICAS) || goals.mayShrink(topic.name())) {

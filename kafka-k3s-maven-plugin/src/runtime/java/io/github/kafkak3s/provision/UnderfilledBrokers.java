@@ -8,12 +8,11 @@ import java.util.concurrent.ExecutionException;
 import org.apache.kafka.common.config.ConfigResource;
 
 /**
- * Tracks the brokers that still have to receive their share of the replicas.
- *
- * <p>The desired state cannot say this: {@code added} lines remain after the move, and {@code git
+ * Tracks the brokers that still have to receive their share of the replicas. <p>The desired state
+ * does not contain this information: {@code added} lines remain after the move, and {@code git
  * revert} leaves no trace of a {@code drain}. So a broker is marked in Kafka itself when it is
- * added or drained, and the mark is removed once it has its share. The mark is a broker config
- * override that repeats Kafka's default, and so has no effect.
+ * added or drained, and the mark is removed once the broker has its share. The mark is a broker
+ * config override that repeats Kafka's default, and so has no effect.
  */
 final class UnderfilledBrokers {
   private static final String MARK = "replica.alter.log.dirs.io.max.bytes.per.second";
@@ -48,7 +47,10 @@ final class UnderfilledBrokers {
     }
   }
 
-  /** An added broker with at least half of the average has received its share in an earlier run. */
+  /**
+   * Returns whether a broker has fewer than half the average number of replicas. An added broker
+   * with at least half is assumed to have received its share in an earlier run.
+   */
   private boolean isNearlyEmpty(int id, Layout layout) {
     Map<Integer, Integer> counts = layout.replicaCounts();
     long total = counts.values().stream().mapToLong(Integer::longValue).sum();
@@ -64,7 +66,8 @@ final class UnderfilledBrokers {
       throws ExecutionException, InterruptedException {
     for (int id : underfilled) {
       ConfigResource broker = DynamicConfigs.broker(id);
-      // A limit that the user has set is not a mark.
+      // Delete the config only if it has the marker value, because any other value is a real limit
+      // that the user has set.
       if (ofBrokers.containsKey(broker)
           && ofBrokers.get(broker).getOrDefault(MARK, UNLIMITED).equals(UNLIMITED)) {
         configs.delete(broker, MARK);

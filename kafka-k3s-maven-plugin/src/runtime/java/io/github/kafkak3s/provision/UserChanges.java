@@ -98,7 +98,10 @@ final class UserChanges {
     }
   }
 
-  /** Sets all passwords in one request; they reach a broker together, so checking one is enough. */
+  /**
+   * Sets all passwords in one request. The passwords reach each broker together, so checking one
+   * password is enough to confirm propagation.
+   */
   private void setPasswords(Map<String, String> different, String[] servers) {
     List<UserScramCredentialAlteration> alterations = new ArrayList<>();
     different.forEach((name, password) ->
@@ -119,7 +122,10 @@ final class UserChanges {
         });
   }
 
-  /** Sends one request per SCRAM mechanism, because Kafka rejects two for the same user. */
+  /**
+   * Deletes a user's SCRAM credentials with one request per mechanism, because Kafka rejects a
+   * request with two deletions for the same user.
+   */
   private void deletePasswords(UserScramCredentialsDescription user) {
     changes.add(
         Changes.Stage.SET,
@@ -205,7 +211,7 @@ final class UserChanges {
   }
 
   private static String was(Double value) {
-    // Without an exponent, and without ".0".
+    // Format the number without an exponent and without a trailing ".0".
     return value == null
         ? ""
         : " (was " + new BigDecimal(value.toString()).stripTrailingZeros().toPlainString() + ")";

@@ -94,7 +94,10 @@ class GitOpsPageTest {
             (text, expected) -> assertEquals(expected, GitOpsPage.decryption(List.of(text)), text));
   }
 
-  /** The schemas are not part of this project. Without them, the test only parses the objects. */
+  /**
+   * The Argo CD and Flux JSON schemas are not part of this project. If the schemas are not
+   * provided, this test only parses the generated objects.
+   */
   @Test
   void objectsMatchArgoCdAndFluxSchemas() throws Exception {
     Path folder = Path.of(System.getProperty("kafka-k3s.schemas", "no-folder-given"));

@@ -77,7 +77,10 @@ class GuaranteesTest {
             durability: {nodeFailures: 3}"""));
   }
 
-  /** Settings that the compiler derives follow the explicit settings for default topics. */
+  /**
+   * Settings that the compiler derives must be consistent with the explicit replication settings
+   * for default topics.
+   */
   @Test
   void fiveReplicasSurviveTwoNodeFailures() throws IOException {
     assertEquals(List.of(), guaranteeFindings("""

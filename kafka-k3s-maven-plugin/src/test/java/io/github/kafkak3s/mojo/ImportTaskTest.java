@@ -61,7 +61,8 @@ class ImportTaskTest {
           .filter(finding -> finding.severity() == Severity.ERROR)
           .toList();
       assertEquals(List.of(), errors);
-      // All passwords and keys in the test manifests start with this prefix.
+      // All passwords and keys in the test manifests start with "copied-", so this assertion checks
+      // that no secret was imported.
       assertFalse(text.contains("copied-"), text);
     }
   }
@@ -187,7 +188,11 @@ class ImportTaskTest {
     assertEquals(open.getMessage(), same.getMessage());
   }
 
-  /** Follows the suggested paths, for overlays of one base and for sibling files. */
+  /**
+   * When several clusters have the same name, the error suggests a path for each cluster. This test
+   * imports from a suggested path, both for Kustomize overlays of one base and for files in one
+   * directory.
+   */
   @Test
   void selectsClustersWithSameNameByPath(@TempDir Path directory) throws Exception {
     String cluster =
@@ -268,7 +273,8 @@ class ImportTaskTest {
       StringBuilder source = new StringBuilder();
       Map<String, String> parents = new LinkedHashMap<>();
       boolean isSpec = false;
-      // Strimzi's operator sections have no equivalent, so do not add markers to them.
+      // The operator sections of a Strimzi resource have no equivalent in kafka.yaml, so the test
+      // inserts no unknown marker fields into those sections.
       for (String line : Files.readString(
               CaseFiles.group("import").resolve(name).resolve("kafka.yaml"))
           .replace("Operator: {}", "Operator:")

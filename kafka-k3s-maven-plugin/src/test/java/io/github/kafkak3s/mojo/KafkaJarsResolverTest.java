@@ -150,7 +150,8 @@ class KafkaJarsResolverTest {
         .filter(jar -> jar.getFileName().toString().startsWith("kafka_2.13-"))
         .findFirst()
         .orElseThrow();
-    // <repository>/org/apache/kafka/kafka_2.13/<version>/<jar>
+    // The jar's path is <repository>/org/apache/kafka/kafka_2.13/<version>/<jar>, so the repository
+    // root is six levels up.
     return kafka.getParent().getParent().getParent().getParent().getParent().getParent();
   }
 

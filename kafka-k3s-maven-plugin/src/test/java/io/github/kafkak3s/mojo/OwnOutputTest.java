@@ -130,7 +130,8 @@ class OwnOutputTest {
   }
 
   private static String withoutNumbers(String line) {
-    // Ignore line numbers, because releases that need an explicit image shift them.
+    // Ignore line numbers, because kafka.yaml has different line numbers for Kafka releases that
+    // need an explicit image.
     return line.replaceAll("[0-9]+\\.[0-9]+\\.[0-9]+", "VERSION").replaceAll(":[0-9]+:[0-9]+", "");
   }
 

@@ -74,7 +74,7 @@ class RevertedCommitTest {
     revert();
     assertEquals(List.of("KK9504", "KK9505", "KK9510"), rejectedRuleIds(check));
 
-    // Follow the fix that the message suggests.
+    // Restore the deployed manifests, as the error message of the check goal suggests.
     git("restore", "--source=main", "deploy");
     assertThrows(MojoFailureException.class, () -> run(generate));
     MojoExtension.setVariableValueToObject(
@@ -84,7 +84,8 @@ class RevertedCommitTest {
     git("commit", "-qm", "Remove two nodes");
     assertEquals(List.of(), rejectedRuleIds(check));
 
-    // An earlier acceptance does not apply to the next reverted scale-up.
+    // Accepting the findings for one reverted scale-up must not also accept the findings for the
+    // next reverted scale-up.
     git("checkout", "-q", "main");
     git("merge", "-q", "revert");
     MojoExtension.setVariableValueToObject(generate, "accept", Set.of());
@@ -117,8 +118,8 @@ class RevertedCommitTest {
   }
 
   /**
-   * The API server rejected the revert, but the deployed branch already has the scaled-down
-   * manifests.
+   * Covers the case in which the API server rejected a reverted scale-up, but the deployed Git
+   * branch already contains the scaled-down manifests.
    */
   @Test
   void explainsHowToAcceptAlreadyCommittedRevert(

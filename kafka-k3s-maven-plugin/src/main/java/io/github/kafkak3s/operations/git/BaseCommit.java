@@ -15,17 +15,21 @@ import java.util.regex.Pattern;
  * branch for any other branch.
  */
 public record BaseCommit(Map<String, String> environment) {
-  /** Variables that hold a commit. They take precedence over variables that hold a branch. */
+  /**
+   * The CI environment variables that hold the base commit. They take precedence over variables
+   * that hold a branch.
+   */
   private static final List<String> COMMITS = List.of(
-      // GitLab: merged results pipelines, then other merge request pipelines.
+      // GitLab sets the first variable in merged results pipelines, and the second variable in
+      // other merge request pipelines.
       "CI_MERGE_REQUEST_TARGET_BRANCH_SHA", "CI_MERGE_REQUEST_DIFF_BASE_SHA");
 
   /** Variables that hold the target branch of a pull request. */
   private static final List<String> TARGETS = List.of(
-      "GITHUB_BASE_REF", // also Gitea and Forgejo
-      "CHANGE_TARGET", // Jenkins
+      "GITHUB_BASE_REF", // Set by GitHub Actions, Gitea and Forgejo.
+      "CHANGE_TARGET", // Set by Jenkins.
       "BITBUCKET_PR_DESTINATION_BRANCH",
-      "SYSTEM_PULLREQUEST_TARGETBRANCH", // Azure
+      "SYSTEM_PULLREQUEST_TARGETBRANCH", // Set by Azure Pipelines.
       "BUILDKITE_PULL_REQUEST_BASE_BRANCH");
 
   /** Variables that indicate a CI build. */
@@ -60,11 +64,11 @@ public record BaseCommit(Map<String, String> environment) {
         .or(this::ofDrone)
         .or(this::ofGitHub)
         .or(() -> ofBranch("CI_COMMIT_BRANCH", "CI_DEFAULT_BRANCH", "CI_COMMIT_BEFORE_SHA"))
-        // Buildkite does not provide the commit before a push.
+        // Buildkite does not provide the commit before a push, so use HEAD~1 on the default branch.
         .or(() -> value("BUILDKITE_PIPELINE_DEFAULT_BRANCH")
             .map(
                 main -> main.equals(environment.get("BUILDKITE_BRANCH")) ? "HEAD~1" : remote(main)))
-        .or(() -> value("BRANCH_IS_PRIMARY") // Jenkins
+        .or(() -> value("BRANCH_IS_PRIMARY") // Set by Jenkins.
             .filter("true"::equals)
             .map(primary -> before(value("GIT_PREVIOUS_COMMIT"))));
   }
@@ -84,7 +88,7 @@ public record BaseCommit(Map<String, String> environment) {
     }
     return value("GITHUB_EVENT_PATH")
         .flatMap(BaseCommit::text)
-        // A merge queue has no GITHUB_BASE_REF.
+        // GitHub does not set GITHUB_BASE_REF in a merge queue, so read base_sha from the event.
         .flatMap(event -> name.equals("merge_group")
             ? field(event, "base_sha")
             : field(event, "default_branch")

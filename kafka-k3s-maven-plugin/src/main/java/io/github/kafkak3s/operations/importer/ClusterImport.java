@@ -31,12 +31,15 @@ public final class ClusterImport {
   private static final int MAX_ROUNDS = 100;
 
   /**
-   * Caps replicas during trial compilation, which runs once per value. Larger pools do not change
-   * any default.
+   * The maximum number of replicas per pool in trial compilations, which run once for each imported
+   * value. A larger pool would not change any default.
    */
   private static final int MAX_TRIED_REPLICAS = 32;
 
-  /** Matches the JSON pointers of optional fields. Settings and topics match individually. */
+  /**
+   * Matches the JSON pointers of the optional fields in kafka.yaml. Each Kafka setting and each
+   * topic counts as a separate field.
+   */
   private static final Pattern OPTIONAL_FIELDS = Pattern.compile("/metadata/namespace"
       + "|/spec/(clusterId|metadataVersion|image|(config|topics|users)/[^/]+)"
       + "|/spec/topics/[^/]+/(partitions|replicationFactor|config/[^/]+)"
@@ -51,7 +54,8 @@ public final class ClusterImport {
       + "|sasl\\.(enabled\\.mechanisms|mechanism\\..*))";
 
   /**
-   * Fields that can have hundreds of entries. Their values are kept without checking for defaults.
+   * The kafka.yaml fields that can have hundreds of entries. The import keeps their values without
+   * checking whether they equal the defaults.
    */
   private static final Set<String> DECLARED = Set.of("topics", "users");
 
@@ -101,7 +105,10 @@ public final class ClusterImport {
     return shortest.text();
   }
 
-  /** Adds a comment about the old client addresses that no generated Service has. */
+  /**
+   * Adds a comment that lists the client addresses of the old cluster for which no Service is
+   * generated.
+   */
   private static void remarkEndingAddresses(
       ForeignCluster cluster, List<Service> generated, KafkaYamlDraft draft) {
     Set<String> ending = new LinkedHashSet<>(cluster.addresses());
@@ -147,7 +154,10 @@ public final class ClusterImport {
     }
   }
 
-  /** Prefers a plaintext secret finding, because that keeps the value out of the comment. */
+  /**
+   * Chooses between two findings for the same field. A finding about a plaintext secret wins, so
+   * that the secret is not copied into the generated comment.
+   */
   private static Finding moreImportant(Finding one, Finding other) {
     return other.rule().equals(InputRules.PLAIN_SECRET) ? other : one;
   }

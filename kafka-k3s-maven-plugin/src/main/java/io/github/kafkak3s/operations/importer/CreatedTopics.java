@@ -33,7 +33,10 @@ final class CreatedTopics {
 
   private static final Set<String> FLAGS = Set.of("--create", "--if-not-exists");
 
-  /** The options that select the cluster and the topic, and do not describe the topic. */
+  /**
+   * The {@code kafka-topics} options that select the cluster or name the topic, as opposed to
+   * options that configure the topic.
+   */
   private static final Set<String> ADDRESSING =
       Set.of("--bootstrap-server", "--zookeeper", "--command-config", "--topic");
 

@@ -32,8 +32,8 @@ final class DeclaredUsers {
       Pattern.compile("--add-scram[= ]+[\"']?SCRAM-SHA-[0-9]{3}=\\[name=\"?([^\",\\]]{1,200})");
 
   /**
-   * A placeholder for parts of a name that are only known at runtime. It is a letter so that
-   * parsing can continue.
+   * A placeholder for the parts of a user name that are only known at runtime. The placeholder is a
+   * letter, so that the text that contains it can still be parsed.
    */
   static final char UNKNOWN = '\u00ff';
 

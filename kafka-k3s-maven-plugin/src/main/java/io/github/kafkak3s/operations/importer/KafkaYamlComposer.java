@@ -76,7 +76,7 @@ final class KafkaYamlComposer {
     cluster.users().forEach((name, user) -> {
       draft.declare(user, List.of(SPEC, "users", name));
       if (user.containsKey("reads") && List.of(name).equals(user.get("groups"))) {
-        // The user's own name is the default group.
+        // Omit groups, because a user's consumer group defaults to the user name.
         draft.remove(List.of(SPEC, "users", name, "groups"));
       }
     });
@@ -94,7 +94,10 @@ final class KafkaYamlComposer {
     });
   }
 
-  /** Groups nodes with the same shape and consecutive ids into pools. */
+  /**
+   * Groups Kafka nodes into pools. The nodes of a pool have consecutive ids and the same roles,
+   * disks, resources and scheduling.
+   */
   private Map<String, List<ForeignNode>> pools() {
     Map<Shape, List<List<ForeignNode>>> alike = new LinkedHashMap<>();
     for (ForeignNode node : cluster.nodes().stream()
@@ -123,8 +126,9 @@ final class KafkaYamlComposer {
   }
 
   /**
-   * Names a pool after its workload without the cluster name prefix, so that PVC names stay the
-   * same. A pool from several workloads is named after the cluster or its role.
+   * Returns the name of a node pool: the name of its workload without the cluster name prefix, so
+   * that PVC names stay the same. If the pool's nodes come from several workloads, the pool is
+   * named after the cluster or after the nodes' role.
    */
   private String name(List<ForeignNode> nodes, boolean isOnly) {
     String home = nodes.get(0).workloadName();

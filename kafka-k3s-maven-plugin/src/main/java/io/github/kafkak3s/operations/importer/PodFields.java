@@ -25,7 +25,8 @@ final class PodFields {
 
   private static List<String> names() {
     List<String> names = new ArrayList<>(PodSpecFields.names());
-    // Not copied, because their selectors match the labels of the old pods.
+    // The import does not copy topologySpreadConstraints, because their selectors match the labels
+    // of the old pods.
     names.remove("topologySpreadConstraints");
     names.add(GRACE);
     return List.copyOf(names);

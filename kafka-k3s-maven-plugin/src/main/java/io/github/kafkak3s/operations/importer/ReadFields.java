@@ -21,7 +21,10 @@ import java.util.stream.Stream;
  * over.
  */
 final class ReadFields {
-  /** Matches the paths whose entries are unrelated to each other, and so are listed one by one. */
+  /**
+   * Matches the paths of maps and lists with unrelated entries, such as labels. Each unread entry
+   * of such a collection is listed separately.
+   */
   private static final Pattern COLLECTIONS = Pattern.compile(
       "data|.*\\.(affinity|annotations|initContainers|labels|volumeClaimTemplates|volumes)");
 

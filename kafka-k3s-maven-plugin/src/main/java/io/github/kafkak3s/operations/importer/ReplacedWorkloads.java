@@ -26,11 +26,10 @@ import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 
 /**
- * Marks the objects, fields and variables of a workload-based cluster that its kafka.yaml covers.
- * {@link SourceInventory} lists the rest.
- *
- * <p>The patterns in this class match fields that only connect objects with each other, and values
- * that are Kubernetes defaults. See {@link ReadFields#consumeMatching} for their syntax.
+ * Records which objects, fields and environment variables of a cluster defined by plain workloads
+ * are covered by the imported kafka.yaml. {@link SourceInventory} lists everything else in
+ * comments. <p>The patterns in this class match fields that only connect objects with each other,
+ * and values that are Kubernetes defaults. See {@link ReadFields#consumeMatching} for their syntax.
  */
 final class ReplacedWorkloads {
   private static final String WORKLOAD = """
@@ -44,7 +43,8 @@ final class ReplacedWorkloads {
       terminationGracePeriodSeconds=30 host(Network|IPC|PID)=false securityContext={}""";
 
   /**
-   * The variables and volumes behind {@code env} and {@code volumeMounts} are listed separately.
+   * Patterns for the container fields that are not reported as omitted. They include {@code env}
+   * and {@code volumeMounts}, because omitted variables and volumes are reported separately.
    */
   private static final String CONTAINER = """
       name env envFrom volumeMounts ports/.*/(name|containerPort|protocol) resources={} \
@@ -54,7 +54,10 @@ final class ReplacedWorkloads {
   private static final String CLAIM = """
       apiVersion kind status spec/accessModes=[ReadWriteOnce] spec/volumeMode=Filesystem""";
 
-  /** {@link ClusterImport} reports the ports that no generated Service has. */
+  /**
+   * Patterns for the Service fields that are not reported as omitted. They include the ports,
+   * because {@link ClusterImport} reports any port that the generated Services lack.
+   */
   private static final String SERVICE = """
       selector clusterIPs? type=ClusterIP publishNotReadyAddresses sessionAffinity=None \
       ports/.*/(name|port|targetPort|protocol) ipFamilies=[IPv4] ipFamilyPolicy=SingleStack \
@@ -87,7 +90,7 @@ final class ReplacedWorkloads {
       }
       listVariables(node);
     }
-    // An object that another program uses as well has to stay.
+    // If another workload also uses an object, kafka.yaml does not replace that object.
     Set<K8sObject> shared = new HashSet<>();
     List<Workload> own = cluster.workloads();
     bundle.workloads().stream()
@@ -129,7 +132,7 @@ final class ReplacedWorkloads {
 
   private void markVolumes(KafkaNode node) {
     Workload workload = node.workload();
-    // ConfigMaps are listed as objects.
+    // Do not report ConfigMap volumes as omitted, because the ConfigMaps themselves are reported.
     workload.volumes().stream()
         .filter(volume -> volume.at("configMap") != null)
         .forEach(fields::consume);
@@ -173,7 +176,10 @@ final class ReplacedWorkloads {
     return isVariable || cluster.nodes().stream().anyMatch(node -> readsAll(node, key, entries));
   }
 
-  /** Returns whether a node has every setting of a file, and at least one from that very file. */
+  /**
+   * Returns whether a Kafka node's config contains every setting in a properties file, and takes at
+   * least one setting from that file.
+   */
   private static boolean readsAll(
       KafkaNode node, ConfigKey key, List<PropertiesText.Entry> entries) {
     List<Optional<NodeOption>> options =
@@ -194,7 +200,8 @@ final class ReplacedWorkloads {
         variable.source() == Variable.Source.POD || variable.source() == Variable.Source.FIELD;
     boolean isSetting = options.stream()
         .anyMatch(option -> option.variable().map(Variable::name).equals(Optional.of(name)));
-    // The script itself is listed, so its working variables would add nothing.
+    // A startup script is already reported as omitted, so its local variables need not be reported
+    // too.
     boolean isLocalToScript =
         variable.source() == Variable.Source.SCRIPT && !name.endsWith("_OPTS");
     return describesPod
@@ -212,12 +219,16 @@ final class ReplacedWorkloads {
         };
   }
 
-  /** Returns the objects of a workload that a generated bundle has its own versions of. */
+  /**
+   * Returns a workload's Services, PodDisruptionBudgets, NetworkPolicies, ConfigMaps and
+   * ServiceAccount, which the generated manifests replace.
+   */
   private List<K8sObject> supportingObjects(Workload workload) {
     List<K8sObject> objects = new ArrayList<>();
     bundle.servicesOf(workload).forEach(service -> objects.add(service.object()));
     bundle.budgetsOf(workload).forEach(budget -> objects.add(budget.object()));
-    // A policy without a selector protects the whole namespace.
+    // Keep a NetworkPolicy without a pod selector, because such a policy protects the whole
+    // namespace.
     bundle.policiesOf(workload).stream()
         .filter(policy ->
             !Selector.of(policy.object().node().at("spec", "podSelector")).isEmpty())

@@ -59,7 +59,10 @@ final class SourceInventory {
     consumeMetadata(object.node());
   }
 
-  /** Consumes the metadata of an object or template that users do not set themselves. */
+  /**
+   * Marks the metadata fields that users do not set themselves as read, so that they are not
+   * reported as omitted. The owner is an object or a template.
+   */
   void consumeMetadata(YamlNode owner) {
     fields.consumeMatching(owner.at("metadata"), METADATA);
   }

@@ -20,8 +20,9 @@ public final class SourceTree {
   private SourceTree() {}
 
   /**
-   * Returns the Kafka clusters. If only one directory has Kafka, the objects of all other
-   * directories count as its own, so that topics and users are found wherever they are kept.
+   * Returns the Kafka clusters. If only one directory contains Kafka, the objects of all other
+   * directories are merged into that directory's manifests, so that topics and users are found
+   * wherever they are kept.
    *
    * @param directories the manifests of each directory or Kustomize overlay
    */
@@ -41,7 +42,8 @@ public final class SourceTree {
       List<String> remarks = unreadInput(set, directories);
       Stream.concat(WorkloadClusters.read(model).stream(), StrimziClusters.read(set).stream())
           .map(cluster -> cluster.withClosingRemarks(remarks))
-          // Overlays share the resource of their base, so identify them by directory.
+          // Kustomize overlays share the source location of their base, so identify each cluster by
+          // its overlay directory.
           .map(cluster ->
               set.kustomizations().isEmpty() ? cluster : cluster.withLocation(set.directory()))
           .forEach(clusters::add);
@@ -68,7 +70,7 @@ public final class SourceTree {
         own.sharedFiles());
   }
 
-  /** Returns comments about the input that did not become an object of the imported set. */
+  /** Returns comments that list the files and Kustomize constructs that were not imported. */
   private static List<String> unreadInput(ManifestSet imported, List<ManifestSet> directories) {
     Set<Place> read = imported.objects().stream().map(K8sObject::place).collect(Collectors.toSet());
     Set<String> files = new TreeSet<>();

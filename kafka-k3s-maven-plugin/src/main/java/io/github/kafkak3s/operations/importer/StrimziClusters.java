@@ -40,7 +40,8 @@ final class StrimziClusters {
   private static final int MAX_NODES = 1_000;
 
   /**
-   * The operators for topics and users, which the provisioner replaces, if they have no settings.
+   * Patterns that match Strimzi's topic and user operators if they have no settings. The generated
+   * provisioner replaces these operators.
    */
   private static final String OPERATORS =
       "entityOperator={} entityOperator/(topic|user)Operator={}";

@@ -173,7 +173,10 @@ final class StrimziListeners {
     return endpoints;
   }
 
-  /** Consumes the address fields that {@code expose} keeps or, without it, a comment shows. */
+  /**
+   * Marks a listener's address fields as read if {@code expose} preserves their values. If there is
+   * no {@code expose}, marks all address fields, because a comment then shows the addresses.
+   */
   private void markAddresses(YamlNode listener, Map<String, Object> expose) {
     for (YamlNode endpoint : endpoints(listener)) {
       int id = Digits.number(endpoint.textAt("broker"), 9);

@@ -151,7 +151,8 @@ final class WorkloadClusters {
   private void clusterId(KafkaNode node, Map<String, Object> fields) {
     Optional<String> id = node.format()
         .clusterId()
-        // An unknown image with this variable is most likely a copy of Bitnami's.
+        // An unknown image that sets KAFKA_KRAFT_CLUSTER_ID is most likely a copy of Bitnami's
+        // image.
         .or(() -> node.environment()
             .text("KAFKA_KRAFT_CLUSTER_ID")
             .filter(text -> !node.image().isKnown()));
@@ -277,7 +278,10 @@ final class WorkloadClusters {
     }
   }
 
-  /** Adds the constructs that hide settings, unless another comment already covers them. */
+  /**
+   * Adds a comment for each manifest construct that could not be evaluated and may contain Kafka
+   * settings, unless another comment already mentions the construct.
+   */
   private void unknowns() {
     if (cluster.nodes().stream().allMatch(node -> node.declared().complete())) {
       return;

@@ -79,7 +79,10 @@ final class WorkloadListeners {
     return listeners;
   }
 
-  /** Returns the Service addresses of the brokers as {@code name:port}, except for the quorum's. */
+  /**
+   * Returns the Service addresses of the brokers as {@code name:port}, excluding the ports of the
+   * controller listener.
+   */
   List<String> addresses() {
     return cluster.nodes().stream()
         .filter(node -> !node.isOnlyController())
@@ -94,8 +97,9 @@ final class WorkloadListeners {
   }
 
   /**
-   * Returns whether a listener serves the quorum. If {@code controller.listener.names} is missing,
-   * the port in the addresses of the quorum identifies it, except on a node that is only a broker.
+   * Returns whether a listener is the controller listener. If {@code controller.listener.names} is
+   * missing, the listener is recognized by the port in the quorum addresses, except on a
+   * broker-only node.
    */
   private static boolean isForQuorum(KafkaNode node, NodeListener listener) {
     if (node.listeners().stream().anyMatch(NodeListener::isController)) {

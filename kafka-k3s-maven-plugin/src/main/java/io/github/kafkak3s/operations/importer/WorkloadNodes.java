@@ -204,8 +204,8 @@ final class WorkloadNodes {
   }
 
   /**
-   * Returns the mount that holds Bitnami's default log directory, if an unknown image has such a
-   * mount and no other log directory is set. That image is a copy of Bitnami's.
+   * Returns the mount that holds Bitnami's default log directory, if the image is unknown and no
+   * other log directory is set. An image with such a mount is treated as a copy of Bitnami's image.
    */
   private static Optional<Mount> bitnamiMount(KafkaNode node) {
     boolean usesDefault = !node.image().isKnown()

@@ -55,8 +55,8 @@ public final class Kubectl implements ClusterQueries {
       """;
 
   /**
-   * Prints CPU statistics. The last file is the cgroup v1 replacement for the two cgroup v2 files
-   * before it.
+   * A shell script that prints CPU statistics. It reads {@code cpu.pressure} and {@code cpu.stat}
+   * for cgroup v2, and {@code cpu/cpu.stat} for cgroup v1.
    */
   private static final String CPU_STATS_SCRIPT =
       "nproc; cat /proc/loadavg /sys/fs/cgroup/cpu.pressure"
@@ -208,7 +208,8 @@ public final class Kubectl implements ClusterQueries {
 
   @Override
   public QueryResult secrets() {
-    // The table has only names, types and ages. Other formats would make kubectl fetch the content.
+    // Use kubectl's table output, which has only names, types and ages. Other formats would make
+    // kubectl fetch the content of the Secrets.
     return get("secrets", "--no-headers");
   }
 
@@ -271,7 +272,7 @@ public final class Kubectl implements ClusterQueries {
       CompletableFuture<String> error = read(process.getErrorStream());
       // The program in the pod exits when its input closes, even if this process is killed.
       write(input, process.getOutputStream());
-      // A credential plugin may block waiting for input.
+      // Enforce a timeout, because a kubectl credential plugin may block while it waits for input.
       if (!Background.endsWithin(timeout, CompletableFuture.allOf(process.onExit(), text, error))) {
         end(process);
         return new QueryResult(

@@ -12,7 +12,7 @@ import java.util.regex.Pattern;
 public record QueryResult(String text, String error, Outcome outcome) {
   /** How the kubectl process ended. */
   public enum Outcome {
-    /** It ran to its end, with or without an error. */
+    /** kubectl ran to completion, with or without an error. */
     COMPLETED,
     TIMED_OUT,
     NOT_INSTALLED
@@ -21,7 +21,10 @@ public record QueryResult(String text, String error, Outcome outcome) {
   /** Matches kubectl's debug lines, such as {@code E1221 03:10:00.000000 12 memcache.go:265] …}. */
   private static final Pattern DEBUG_LINE = Pattern.compile("[EWI][0-9]{4} .*\\.go:[0-9]+].*");
 
-  /** Matches the query string of an exec URL, which holds a whole script and hides the reason. */
+  /**
+   * Matches the query string of a {@code kubectl exec} URL. The query string contains a whole
+   * script, which would obscure the cause in an error message.
+   */
   private static final Pattern EXEC_QUERY = Pattern.compile("\\?command=[^\"\\s]*");
 
   /** Creates the result of a query that has completed. */
@@ -33,7 +36,10 @@ public record QueryResult(String text, String error, Outcome outcome) {
     return new QueryResult("", error);
   }
 
-  /** Returns whether the API server does not have the queried kind, for lack of its CRD. */
+  /**
+   * Returns whether the API server does not know the queried kind because the kind's CRD is not
+   * installed.
+   */
   public boolean isUnknownKind() {
     return error.contains("the server doesn't have a resource type");
   }

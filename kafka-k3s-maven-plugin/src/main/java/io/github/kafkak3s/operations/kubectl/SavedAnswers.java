@@ -25,7 +25,10 @@ public record SavedAnswers(Path directory) implements ClusterQueries {
   /** The subdirectory with the committed manifests. */
   public static final String COMMITTED = "committed";
 
-  /** Prevents path traversal, because pod and container names are read from a file. */
+  /**
+   * Matches the allowed file names. This prevents path traversal, because the pod and container
+   * names in a file name come from saved output.
+   */
   private static final Pattern NAME = Pattern.compile("((logs|cpu)/)?[a-z0-9][-a-z0-9.]*");
 
   @Override

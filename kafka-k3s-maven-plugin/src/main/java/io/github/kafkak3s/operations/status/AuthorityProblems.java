@@ -17,7 +17,10 @@ record AuthorityProblems(StatusContext context) {
   /** Matches the line that {@code node.CertificateFiles} writes when the CA changes. */
   private static final Pattern CHANGE = Pattern.compile("(?m)^(\\S+) The CA in \\S+ changed\\b");
 
-  /** Kafka cannot tell when all clients have the new CA, so the warning ends after this period. */
+  /**
+   * How long to warn after a CA change. The period is fixed because Kafka cannot detect when all
+   * clients trust the new CA.
+   */
   private static final Duration WARNING_PERIOD = Duration.ofDays(7);
 
   List<Problem> all() {

@@ -23,7 +23,10 @@ record BackupJob(
   /** The label of the pods that run {@code backup.jar}. */
   static final String LABEL = "kafka-k3s/backup";
 
-  /** Finds the committed Jobs, and starts to fetch their reports. */
+  /**
+   * Finds the backup CronJobs and restore Jobs in the committed manifests, and starts fetching
+   * their reports in the background.
+   */
   static List<BackupJob> findAll(StatusContext context) {
     return context.committed().bundle().workloads().stream()
         .filter(workload -> workload.podLabels(0).containsKey(LABEL))
@@ -31,7 +34,10 @@ record BackupJob(
         .toList();
   }
 
-  /** The program's arguments are the command, the settings, the broker's pod, and its disks. */
+  /**
+   * Creates a backup job from a workload's container arguments: the command, the settings, the
+   * broker's pod name and the broker's disks.
+   */
   private static Optional<BackupJob> of(Workload workload, StatusContext context) {
     List<String> arguments = workload.podSpec().itemsAt("containers", "0", "args").stream()
         .map(argument -> argument.textAt())
@@ -59,7 +65,10 @@ record BackupJob(
     return reportQuery.join().getOrDefault(field, "");
   }
 
-  /** Returns the state of the last run, or an empty string if the report is of another restore. */
+  /**
+   * Returns the state of the last run, or an empty string if the report belongs to a different
+   * restore.
+   */
   String state() {
     String id = object.annotations().getOrDefault("kafka-k3s/restore-id", "");
     return report("restoreId").equals(id) ? report("state") : "";

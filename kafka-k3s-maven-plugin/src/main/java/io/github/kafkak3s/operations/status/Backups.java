@@ -16,7 +16,10 @@ import java.util.stream.Collectors;
 final class Backups {
   private static final int SHOWN_RESTORE_POINTS = 3;
 
-  /** The time that a backup may take after two intervals, as in the alert. */
+  /**
+   * The extra time, beyond two backup intervals, after which a backup is overdue. The backup alert
+   * uses the same limit.
+   */
   private static final Duration GRACE = Duration.ofMinutes(15);
 
   private static final String PAGE = "mvn kafka-k3s:explain -Dpage=backup";
@@ -36,7 +39,10 @@ final class Backups {
     cronJobs = LiveObjects.read("the answer for the CronJobs", query.text());
   }
 
-  /** Returns the lines of the summary; none for a cluster without scheduled backups. */
+  /**
+   * Returns the backup lines of the status summary, or an empty list if the cluster has no
+   * scheduled backups.
+   */
   List<String> lines() {
     if (backups.isEmpty()) {
       return List.of();
@@ -83,7 +89,10 @@ final class Backups {
             .formatted(selection, CommittedManifests.APPLY_EDIT, newest, PAGE));
   }
 
-  /** The most recent report has the current list; older reports include expired backups. */
+  /**
+   * Returns the restore points from the most recent backup report, because older reports still list
+   * expired backups.
+   */
   private List<Instant> restorePoints() {
     return backups.stream()
         .map(job -> job.restorePoints().toList())

@@ -15,12 +15,15 @@ import java.util.concurrent.CompletableFuture;
  * probe timeouts, repeated controller elections and an unresponsive Kafka.
  */
 record BusyNodeProblems(StatusContext context, KafkaState kafka) {
-  /** A successful election has two voting rounds: Prospective and Candidate. */
+  /**
+   * The number of voting rounds that a normal election logs: one in the Prospective state and one
+   * in the Candidate state.
+   */
   private static final int MAX_ELECTIONS = 2;
 
   /**
-   * Queries CPU statistics only if Kafka appears slow, because each query starts a process in a
-   * pod.
+   * Returns the problems caused by CPU starvation. Queries CPU statistics only if Kafka appears
+   * slow, because each query starts a process in a pod.
    */
   List<Problem> all() {
     List<PodState> running = context.pods(pod -> pod.runningSince().isPresent());
@@ -58,8 +61,8 @@ record BusyNodeProblems(StatusContext context, KafkaState kafka) {
   }
 
   /**
-   * Returns whether a pod appears slow. Long starts and repeated elections count only if a majority
-   * is possible, because otherwise they occur at any CPU speed.
+   * Returns whether a pod appears slow. A long startup or repeated elections count only if the
+   * quorum can elect a leader, because otherwise both also occur on an idle machine.
    */
   private boolean isSlow(PodState pod) {
     Instant since = Collections.max(

@@ -21,8 +21,8 @@ record CertificateInUse(
       + "(?: is refused: (.*)\\. New connections|:) .*, valid from (\\S+) until (\\S+)$");
 
   /**
-   * Returns the time by which all pods have these files. Other kubelets may update the mount up to
-   * 90 seconds later.
+   * Returns the time by which all pods have the same certificate files as this pod. Other kubelets
+   * may update their mounts up to 90 seconds later.
    */
   Instant inAllPods() {
     return since.plusSeconds(90);

@@ -86,8 +86,9 @@ record CertificateProblems(StatusContext context) {
   }
 
   /**
-   * Reports a certificate not managed by cert-manager once it has at most a quarter of its lifetime
-   * and 60 days left. cert-manager would have renewed it at a third.
+   * Reports a certificate that cert-manager does not manage, once both a quarter of its lifetime or
+   * less and 60 days or less remain. For comparison, cert-manager renews when a third of the
+   * lifetime remains.
    */
   private Optional<Problem> overdue(CertificateInUse certificate, String secret) {
     Duration left = Duration.between(context.time(), certificate.end());

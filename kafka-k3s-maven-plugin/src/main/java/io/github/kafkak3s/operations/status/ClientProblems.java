@@ -18,7 +18,10 @@ record ClientProblems(StatusContext context) {
   private static final int MIN_ATTEMPTS = 3;
   private static final Duration LOOKBACK = Duration.ofMinutes(10);
 
-  /** Group 1 of this pattern and of {@code DENIED} is the client address. */
+  /**
+   * Matches a broker's log message about a wrong password. As in {@code DENIED}, group 1 is the
+   * client address.
+   */
   private static final Pattern PASSWORD = Pattern.compile("Failed authentication with"
       + " [^/ ]*/(\\S+) .*\\((Authentication failed.*(?:credentials|password).*)\\) \\(");
 
@@ -78,8 +81,8 @@ record ClientProblems(StatusContext context) {
   }
 
   /**
-   * Returns the help for a client whose Secret had a new password that the provisioner set in Kafka
-   * before the attempt.
+   * Returns the help message for a rejected client if the provisioner changed that user's password
+   * in Kafka before the failed connection attempt.
    */
   private Optional<String> afterPasswordChange(PodState client, Instant attempt) {
     String prefix = context.committed().userSecretPrefix();

@@ -18,7 +18,10 @@ import java.util.stream.Stream;
 
 /** The committed manifests of one bundle. */
 public record CommittedManifests(ManifestModel bundle) {
-  /** The suffix of a help message that names a kafka.yaml field. */
+  /**
+   * The text that follows a kafka.yaml field name in a help message and explains how to apply the
+   * edit.
+   */
   static final String APPLY_EDIT = applyEdit("");
 
   private static final String MANAGED_BY = "app.kubernetes.io/managed-by";
@@ -189,8 +192,8 @@ public record CommittedManifests(ManifestModel bundle) {
   }
 
   /**
-   * Returns the command that runs one of Kafka's tools; in a broker pod, if the bundle is
-   * generated.
+   * Returns the command that runs a Kafka CLI tool. For generated manifests, the command runs the
+   * tool in a broker pod.
    */
   String tool(String name, String verb, String arguments) {
     return isGenerated() && !brokers().isEmpty()
@@ -204,7 +207,10 @@ public record CommittedManifests(ManifestModel bundle) {
         .anyMatch(each -> "kafka-k3s".equals(each.labels().get(MANAGED_BY)));
   }
 
-  /** Returns {@link #APPLY_EDIT} with options for {@code generate}, each preceded by a space. */
+  /**
+   * Returns the text of {@link #APPLY_EDIT} with additional options for the {@code generate} goal.
+   * Each option must start with a space.
+   */
   static String applyEdit(String options) {
     return " in kafka.yaml, run mvn kafka-k3s:generate" + options + ", commit and apply";
   }

@@ -23,7 +23,7 @@ record CpuStats(int processors, double load, double waiting, double throttled) {
 
   private static final int MAX_PERCENT = 50;
 
-  /** Parses the output of {@link ClusterQueries#processorTime}. */
+  /** Parses the output of {@link ClusterQueries#cpuStats}. */
   static Optional<CpuStats> of(String text) {
     Matcher numbers = NUMBERS.matcher(text);
     if (!numbers.matches()) {

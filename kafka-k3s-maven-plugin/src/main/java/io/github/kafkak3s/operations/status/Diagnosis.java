@@ -81,8 +81,8 @@ final class Diagnosis {
   }
 
   /**
-   * Adds an outage error if writes are down but no cause is an error. Moves the problems of the
-   * pods that are down ahead of other warnings.
+   * Adds an outage error if clients cannot write but none of the problems is an error. In that
+   * case, also moves the problems of unavailable pods ahead of other warnings.
    */
   private List<Problem> withOutage(List<Problem> problems) {
     Writes writes = Writes.of(context);
@@ -137,7 +137,8 @@ final class Diagnosis {
     TopicProblems topics = new TopicProblems(context, kafka.topics(), moves, backups);
     List<Problem> obstacles = ofMoves.obstacles();
     found.addConsequences(provisioner.all());
-    // Until the provisioner has applied this commit, Kafka is expected to differ from it.
+    // Until the provisioner has applied the committed topics and users, differences in Kafka are
+    // expected.
     if (provisioner.hasApplied() && differences.all().stream().noneMatch(this::isOfProvisioner)) {
       List<Problem> all = new ArrayList<>(obstacles);
       all.addAll(topics.differences());
@@ -153,7 +154,10 @@ final class Diagnosis {
     found.addAll(topics.lostRecords());
   }
 
-  /** The provisioner's Deployment or Job changes with the declared state, whose hash it carries. */
+  /**
+   * Returns whether a difference is in the provisioner's Deployment or Job. That object contains a
+   * hash of the declared state, so it changes whenever the declared state changes.
+   */
   private boolean isOfProvisioner(FieldDifference difference) {
     return context.committed().provisioners().stream()
         .anyMatch(each -> each.is(difference.kind()) && each.name().equals(difference.name()));

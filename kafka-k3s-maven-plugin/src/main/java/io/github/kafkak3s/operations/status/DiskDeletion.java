@@ -13,8 +13,8 @@ record DiskDeletion(StatusContext context) {
       "To keep them, repair or copy the old disk (docs/taking-over-disks.md)";
 
   /**
-   * Extends the help of a problem that may end in an empty disk with the records that it would
-   * lose.
+   * If a problem's help message may lead to replacing a disk, appends a warning about the records
+   * that would be lost.
    */
   Problem withDataAtRisk(Problem problem) {
     if (!problem.has(Trait.REPLACES_DISK)) {
@@ -26,8 +26,8 @@ record DiskDeletion(StatusContext context) {
   }
 
   /**
-   * Returns the sentences to append to a help that gives the pods empty disks, or an empty string
-   * if other brokers are known to have all their records.
+   * Returns a data loss warning to append to advice that replaces the given pods' disks. Returns an
+   * empty string if other brokers are known to have all records on those disks.
    */
   String warning(List<String> pods) {
     List<String> all =
@@ -52,8 +52,8 @@ record DiskDeletion(StatusContext context) {
   }
 
   /**
-   * Returns what to do instead of deleting a pod's PVC now, or empty if nothing is known against
-   * it.
+   * Returns the step that must come before deleting a pod's PVC, or empty if no risk of data loss
+   * is known.
    */
   Optional<String> obstacle(PodState pod) {
     List<Partition> only = onlyOn(List.of(pod.name()));
@@ -84,7 +84,9 @@ record DiskDeletion(StatusContext context) {
         : ": add " + pod.name() + " to drain" + CommittedManifests.APPLY_EDIT;
   }
 
-  /** Returns the partitions that no broker outside the given pods could lead. */
+  /**
+   * Returns the partitions for which only brokers in the given pods are eligible to become leader.
+   */
   private List<Partition> onlyOn(List<String> pods) {
     List<Integer> ids =
         pods.stream().flatMap(pod -> context.committed().nodeId(pod).stream()).toList();

@@ -10,7 +10,10 @@ import java.util.stream.Collectors;
 record DriftProblems(StatusContext context, Differences differences) {
   private static final int MAX_LINES = 8;
 
-  /** The only ConfigMap key whose change does not restart pods. */
+  /**
+   * The ConfigMap key of the format policy. It is the only key that can change without restarting
+   * pods.
+   */
   private static final String POLICY = "format.policy";
 
   /**
@@ -24,8 +27,8 @@ record DriftProblems(StatusContext context, Differences differences) {
             && !each.field().equals(POLICY))
         .filter(each -> isMounted(each.name()))
         .toList();
-    // These problems suggest correcting the manifests, but the cluster is not running those
-    // manifests.
+    // These problems advise correcting a setting in the committed manifests, which does not help
+    // while the cluster runs different manifests.
 
     List<Problem> victims =
         failing.stream().filter(each -> each.has(Trait.WRONG_SETTING)).toList();

@@ -78,8 +78,8 @@ record ErrorContext(StatusContext context, PodState pod, String container) {
   }
 
   /**
-   * Describes where a file of the container is on its Kubernetes node, since exec needs a running
-   * container.
+   * Describes where a container's file is stored on the Kubernetes node. Users need that path
+   * because {@code kubectl exec} works only in a running container.
    */
   private String fileOnNode(String file) {
     String node = context.nodeOf(pod).map("node "::concat).orElse("its node");

@@ -71,8 +71,8 @@ final class FailureLog {
       "returned error DUPLICATE_BROKER_REGISTRATION";
 
   /**
-   * A broker retries registration every 2 seconds. After a crash, its old session blocks it for 9
-   * seconds.
+   * The number of rejected broker registrations that is still normal. A broker retries every 2
+   * seconds, and after a crash its old session blocks registration for 9 seconds.
    */
   private static final int MAX_REGISTRATIONS = 7;
 
@@ -87,7 +87,10 @@ final class FailureLog {
 
   private static final int MIN_REPEATS = 3;
 
-  /** A controller logs this at ERROR level on a busy machine, and continues. */
+  /**
+   * A message that is ignored as a failure cause: a controller logs it at ERROR level on a busy
+   * machine, but keeps running.
+   */
   private static final String SLOW_EVENT = "Exceptionally slow controller event";
 
   /** The final line that older provisioners print after the actual error. */

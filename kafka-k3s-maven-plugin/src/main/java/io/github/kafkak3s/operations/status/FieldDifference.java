@@ -48,7 +48,7 @@ record FieldDifference(String kind, String name, String field, String live, Stri
             || field.equals("podManagementPolicy"));
   }
 
-  /** Returns whether the cause of a problem quotes the live value or the name of the setting. */
+  /** Returns whether a problem's cause quotes this field's name or live value. */
   boolean isQuotedBy(Problem problem) {
     return problem.facts().quoted().stream()
         .anyMatch(text -> live.length() > 3 && text.contains(live)

@@ -42,7 +42,8 @@ record IssuanceProblems(StatusContext context) {
   }
 
   private Optional<Problem> cause(K8sObject certificate, QueryResult answer) {
-    // A running controller sets this condition within seconds when a certificate is missing or due.
+    // A running cert-manager sets the Issuing condition within seconds when a certificate is
+    // missing or due for renewal.
     if (PodState.condition(certificate, "Issuing").isEmpty()) {
       return context.isNew(certificate, 1)
           ? Optional.empty()

@@ -179,7 +179,8 @@ record KafkaProblems(
       each.outOfSync().forEach(id -> numbers.merge(id, 1, Integer::sum));
     }
     List<Problem> problems = new ArrayList<>();
-    // The provisioner replaces the replicas of these brokers, which is reported as a move.
+    // Skip removed brokers: the provisioner moves their replicas to other brokers, and that move is
+    // reported separately.
     numbers.keySet().removeAll(moves.moves().declared().removed());
     numbers.forEach((id, number) -> {
       String of = number + " of " + kafka.partitions().size() + " partitions";

@@ -11,7 +11,10 @@ import java.util.regex.Pattern;
 
 /** Queries Kafka by running a single program in a broker pod. */
 record KafkaTools(CommittedManifests committed, ClusterQueries queries) {
-  /** The API server's errors if it cannot connect to the kubelet, which vary by release. */
+  /**
+   * Matches the errors that the API server returns if it cannot connect to a kubelet. The wording
+   * depends on the Kubernetes version.
+   */
   private static final Pattern NO_CONNECTION =
       Pattern.compile("error dialing backend|error sending request: ");
 

@@ -72,7 +72,10 @@ record KnownError(Pattern pattern, YamlNode row) {
         .orElse(true);
   }
 
-  /** Returns the error for a row of either table, given the template of its cause. */
+  /**
+   * Creates a problem from an entry in {@code errors.yaml} or {@code causes.yaml}. The parameter
+   * {@code what} is the template for the problem's cause.
+   */
   static Problem problem(String what, YamlNode row, List<?> values, UnaryOperator<String> words) {
     String help = row.textAt("help");
     return Problem.error(expand(what, values, words))

@@ -94,7 +94,10 @@ record KubernetesNodes(LiveObjects objects) {
         .filter(path -> !path.isEmpty());
   }
 
-  /** Returns the ready Kubernetes node that is the same machine as a node that is down. */
+  /**
+   * Returns the new name of a Kubernetes node that is down, if the same machine has rejoined as a
+   * ready node under another name.
+   */
   Optional<String> newName(String name) {
     return objects.find("Node", name).stream()
         .flatMap(old -> objects.ofKind("Node").stream()
@@ -105,8 +108,8 @@ record KubernetesNodes(LiveObjects objects) {
   }
 
   /**
-   * Machines cloned from one image share their machine id, so the address or the hardware's UUID
-   * must match as well.
+   * Returns whether two Kubernetes nodes are the same machine. Machines cloned from one image share
+   * a machine id, so the IP address or the system UUID must match as well.
    */
   private static boolean isSameMachine(K8sObject one, K8sObject other) {
     Predicate<String> shares = field -> {

@@ -26,7 +26,8 @@ record LogDirs(Map<Integer, List<Disk>> disks) {
    */
   record Disk(long total, long free, Map<String, Long> replicas) {
     /**
-     * Applies the limit of {@code provision.Disks}: half of the free space, never the last tenth.
+     * Returns how many bytes may be moved to this disk. Like {@code provision.Disks}, it allows
+     * half of the free space and keeps a tenth of the disk free.
      */
     long room() {
       return total == 0 ? Long.MAX_VALUE : Math.max(0, Math.min(free / 2, free - total / 10));
@@ -92,7 +93,8 @@ record LogDirs(Map<Integer, List<Disk>> disks) {
   }
 
   /**
-   * Returns the disk with the least room, which limits a broker, because Kafka chooses the disk.
+   * Returns the broker's disk with the least usable space. That disk limits what can be moved to
+   * the broker, because Kafka may place a new replica on any disk.
    */
   Optional<Disk> fullest(int broker) {
     return of(broker).filter(disk -> disk.total() > 0).min(Comparator.comparingLong(Disk::room));

@@ -7,12 +7,17 @@ import java.util.function.Function;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-/** Reports partition moves, the obstacles that stop them, and the remains of removed brokers. */
+/**
+ * Reports partition moves, the obstacles that stop them, and removed brokers that still hold
+ * records or are still registered.
+ */
 record MoveProblems(StatusContext context, KafkaState kafka, Moves moves) {
-  /** How long a new provisioner pod may take to start its first batch. */
+  /**
+   * The minutes that a new provisioner pod may take to start its first batch of partition moves.
+   */
   private static final int START_MINUTES = 3;
 
-  /** Returns the problems that need the user. */
+  /** Returns the problems with partition moves and removed brokers that the user must fix. */
   List<Problem> obstacles() {
     return Stream.of(noRoom(), tooFewBrokers(), stillRegistered())
         .flatMap(Optional::stream)
@@ -39,7 +44,7 @@ record MoveProblems(StatusContext context, KafkaState kafka, Moves moves) {
         && partition.candidates().stream().allMatch(context.committed()::isRemoved);
   }
 
-  /** Reports the progress of a move, or that nothing carries it out. */
+  /** Reports the progress of pending partition moves, or reports that the moves have stalled. */
   Optional<Problem> progress() {
     if (!moves.isPending()) {
       return Optional.empty();

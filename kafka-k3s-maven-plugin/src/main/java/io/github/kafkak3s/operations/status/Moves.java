@@ -16,12 +16,15 @@ import java.util.TreeSet;
 final class Moves {
   /** A reason why a partition cannot get the replicas that it should have. */
   enum Obstacle {
-    /** Every broker that stays already has a replica. */
+    /** All remaining brokers already have a replica of the partition. */
     TOO_FEW_BROKERS,
     NO_ROOM
   }
 
-  /** The provisioner sets this dynamic config on a broker until it has its share of replicas. */
+  /**
+   * The dynamic config that the provisioner sets on a broker as a marker, until the broker has
+   * received its share of replicas.
+   */
   private static final String UNDERFILLED = "replica.alter.log.dirs.io.max.bytes.per.second";
 
   private static final String THROTTLE = "follower.replication.throttled.rate";
@@ -63,7 +66,8 @@ final class Moves {
     if (copies < missing) {
       block(Obstacle.TOO_FEW_BROKERS, partition);
     }
-    // Free space is conclusive only between batches, because a finished move frees some.
+    // Check free disk space only while no reassignment is running, because a finished reassignment
+    // frees space.
     if (copies > 0 && !isRunning && !hasRoom(partition, kept, candidates)) {
       block(Obstacle.NO_ROOM, partition);
     } else if (partition.isMoving()
@@ -85,7 +89,8 @@ final class Moves {
   }
 
   /**
-   * While a rack has no replica of the partition, the provisioner uses only brokers in such racks.
+   * Returns whether a candidate broker has disk space for a partition. Like the provisioner, it
+   * considers only racks without a replica of the partition, if there are any.
    */
   private boolean hasRoom(Partition partition, List<Integer> kept, List<Integer> candidates) {
     List<Integer> inNewRacks = candidates.stream()
@@ -100,7 +105,10 @@ final class Moves {
     return racks.getOrDefault(broker, "");
   }
 
-  /** The second condition covers the seconds before the provisioner has marked a new broker. */
+  /**
+   * Returns whether a broker has yet to receive its share of replicas: either the provisioner has
+   * marked the broker, or the broker was just added and is still empty.
+   */
   private boolean isUnderfilled(int broker) {
     return option(broker, UNDERFILLED).equals(Long.toString(Long.MAX_VALUE))
         || declared.added().contains(broker)
@@ -109,7 +117,8 @@ final class Moves {
   }
 
   /**
-   * Assumes that a broker gets the average number of replicas in its rack, each of average size.
+   * Adds the estimated replicas and bytes that a new broker has yet to receive. Assumes that the
+   * broker gets the average number of replicas in its rack, each of average size.
    */
   private void addShare(int broker) {
     List<Integer> inRack =

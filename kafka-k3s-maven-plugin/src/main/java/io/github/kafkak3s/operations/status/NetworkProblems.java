@@ -78,7 +78,8 @@ record NetworkProblems(StatusContext context) {
     objects.removeIf(each -> each.is(KIND) || each.is("Namespace"));
     objects.addAll(context.live().ofKind(KIND));
     objects.addAll(context.nodes().objects().ofKind("Namespace"));
-    // A placeholder that represents every namespace that no policy selects by name.
+    // Add a placeholder namespace, which represents all namespaces that are not selected by name in
+    // a NetworkPolicy.
     objects.add(object("{apiVersion: v1, kind: Namespace, metadata: {name: '-'}}"));
     List<YamlNode> nodes = objects.stream().<YamlNode>map(K8sObject::node).toList();
     ManifestSet set = ManifestSet.of("", Map.of(), Map.of("", nodes));
@@ -241,8 +242,8 @@ record NetworkProblems(StatusContext context) {
       context
           .log(pod)
           .since(context.time().minusSeconds(60), NO_CONNECTION)
-          // Ignore request timeouts if Kafka did not answer our query either: the nodes may be
-          // overloaded.
+          // Ignore request timeouts if Kafka did not answer the status query either, because the
+          // Kafka nodes may only be overloaded.
           .filter(
               line -> kafka.leader().isPresent() || !line.found().group(2).startsWith("request"))
           .map(line -> context.committed().nameOf(Integer.parseInt(line.found().group(1))))

@@ -92,8 +92,8 @@ record NodeProblems(StatusContext context, KafkaState kafka) {
   }
 
   /**
-   * Reports unready Kubernetes nodes. A silent kubelet means that the node is down; a running
-   * kubelet reports an error.
+   * Reports Kubernetes nodes that are not ready. A node counts as down if its kubelet has stopped
+   * reporting; otherwise the kubelet's error is shown.
    */
   private Problem down(List<String> names) {
     boolean isOne = names.size() == 1;

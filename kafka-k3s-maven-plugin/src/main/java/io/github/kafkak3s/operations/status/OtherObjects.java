@@ -14,8 +14,9 @@ import java.util.concurrent.CompletableFuture;
 import java.util.stream.Collectors;
 
 /**
- * The existence of committed objects whose content {@code status} does not read, such as Traefik
- * routes, Certificates and admission policies.
+ * The result of checking that certain committed objects exist. It covers objects that {@code
+ * status} does not compare field by field, such as Traefik routes, Certificates and admission
+ * policies.
  *
  * @param missing the objects that do not exist
  * @param unknownKinds the kinds that could not be queried
@@ -48,7 +49,11 @@ record OtherObjects(List<K8sObject> missing, Set<String> unknownKinds) {
     return new OtherObjects(missing, unknown);
   }
 
-  /** Hooks and Jobs with a TTL are deleted by design, and any live object proves its namespace. */
+  /**
+   * Returns whether an object's existence should be checked. Hooks and Jobs with a TTL are skipped
+   * because they are deleted by design. Kafka's Namespace is skipped because it must exist if any
+   * object in it does.
+   */
   private static boolean isExpected(StatusContext context, K8sObject object) {
     return !object.name().isEmpty()
         && object.node().textAt("spec", "ttlSecondsAfterFinished").isEmpty()
@@ -65,7 +70,8 @@ record OtherObjects(List<K8sObject> missing, Set<String> unknownKinds) {
           .existing(
               first.namespace(), objects.stream().map(OtherObjects::reference).toList());
     }
-    // kubectl fetches the content of a Secret even to print its name, but not for the table.
+    // List Secrets as a table, because kubectl fetches a Secret's content for other output formats,
+    // even to print only its name.
     QueryResult table = context.queries().secrets();
     return table.isEmpty()
             || !K8sObject.maybeSameNamespace(

@@ -24,7 +24,10 @@ record Partition(
     List<Integer> removing,
     int minimum) {
 
-  /** Returns the replicas that have fallen behind. Copies of a reassignment do not count. */
+  /**
+   * Returns the replicas that have fallen behind, excluding new replicas that a running
+   * reassignment is adding.
+   */
   List<Integer> outOfSync() {
     return replicas.stream()
         .filter(id -> !inSync.contains(id) && !adding.contains(id))

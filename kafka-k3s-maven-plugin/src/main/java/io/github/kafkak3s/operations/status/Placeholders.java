@@ -48,7 +48,10 @@ record Placeholders(StatusContext context) {
     return parts[context.committed().isGenerated() ? 0 : parts.length - 1];
   }
 
-  /** Annotating a pod makes the kubelet refresh its volumes immediately. */
+  /**
+   * Returns advice on when a corrected Secret reaches the pods. The advice includes a command that
+   * annotates the pods, which makes the kubelet refresh their volumes immediately.
+   */
   private String refresh() {
     return "A corrected Secret reaches the pods, and this goal, within 90 seconds; at once after "
         + context.kubectl("annotate pod " + String.join(" ", PodState.names(context.pods()))

@@ -97,9 +97,9 @@ record PodDeletion(StatusContext context) {
   }
 
   /**
-   * Returns the remaining steps after a certificate has expired. A broker cannot start with an
-   * expired certificate, but a dedicated controller can, so it may use that certificate until a
-   * broker has started again.
+   * Returns advice for recovering from an expired certificate. A broker cannot start with an
+   * expired certificate, but a dedicated controller can. Controllers that started before the first
+   * recovered broker may therefore still use the expired certificate.
    */
   String afterExpiry(Optional<Instant> expiry) {
     boolean isRenewed = context
@@ -126,8 +126,9 @@ record PodDeletion(StatusContext context) {
   }
 
   /**
-   * Returns the command that restarts all pods with an expired certificate at once. They accept no
-   * new connections anyway, and in a rolling restart the first new pod would reject all others.
+   * Returns the command that restarts all pods with an expired certificate at once. These pods
+   * accept no new connections anyway, and in a rolling restart the first restarted pod would reject
+   * connections from the other pods.
    */
   String restartTogether(List<PodState> pods) {
     return pods.isEmpty()

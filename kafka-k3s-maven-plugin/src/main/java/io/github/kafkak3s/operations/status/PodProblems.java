@@ -59,7 +59,10 @@ record PodProblems(StatusContext context) {
         .map(each -> withPod(pod, each, "will lose the disk at the next restart"));
   }
 
-  /** Returns why a process failed, or empty if the current process has got past that failure. */
+  /**
+   * Returns why a container's process failed, or empty if the restarted process has since overcome
+   * that failure.
+   */
   private Optional<Problem> failed(PodState pod, ContainerState container, Termination end) {
     if (container.hasOutlivedFailure(context.time())) {
       return Optional.empty();
@@ -71,8 +74,8 @@ record PodProblems(StatusContext context) {
     if (!problem.rule().equals(CertificateProblems.UNUSABLE) && !isReplaced) {
       return Optional.of(problem);
     }
-    // After several restarts, the tools' copy of the Secret is at least as new as the copy that
-    // Kafka failed with.
+    // After several restarts, Kafka's CLI tools see a version of the Secret that is at least as new
+    // as the version that made Kafka fail. If the tools can connect, the Secret has been corrected.
     boolean isCorrected = isReplaced
         || container.restarts() >= ContainerState.MANY_RESTARTS
             && context.kafka().leader().isPresent()

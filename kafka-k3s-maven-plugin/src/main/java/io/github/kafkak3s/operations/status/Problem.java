@@ -34,8 +34,8 @@ public record Problem(
   /**
    * The machine-readable part of a problem.
    *
-   * @param quoted the names, values and third-party messages that the cause quotes
-   * @param drift the differences from the committed manifests that the problem accounts for
+   * @param quoted the names, values and third-party messages that appear in the problem's cause
+   * @param drift the differences from the committed manifests that the problem already explains
    */
   record Facts(Set<Trait> traits, List<String> quoted, List<FieldDifference> drift) {
     static final Facts NONE = new Facts(Set.of(), List.of(), List.of());
@@ -147,7 +147,8 @@ public record Problem(
   }
 
   /**
-   * Returns a copy that accounts for a difference from the committed manifests.
+   * Returns a copy that is marked as explaining one difference from the committed manifests, so
+   * that the difference is not reported again as drift.
    *
    * @param field the path of the field; empty for an object that does not exist
    */

@@ -57,8 +57,8 @@ final class Problems {
   }
 
   /**
-   * Adds causes after the existing, more certain causes, and moves their possible effects to the
-   * end.
+   * Appends the given causes after the problems found so far, which are more certain. Then moves
+   * the problems that match {@code isEffect} to the end.
    */
   void addAbove(Predicate<Problem> isEffect, List<Problem> causes) {
     if (!causes.isEmpty()) {

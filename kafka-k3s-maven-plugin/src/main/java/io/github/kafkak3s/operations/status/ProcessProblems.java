@@ -42,7 +42,8 @@ record ProcessProblems(StatusContext context) {
     boolean isKilled = end.exitCode() == 137 || end.exitCode() == 143;
     Optional<Problem> probe = isKilled ? killedByProbe(pod, container) : Optional.empty();
     if (probe.isPresent()) {
-      // Prefer a logged warning: a process that waits for peers fails its probe with any timeout.
+      // Prefer a logged warning as the cause, because a process that is waiting for its peers fails
+      // its probe however long the probe timeout is.
       return warning
           .map(cause -> context.lastProbe(pod).map(cause::seen).orElse(cause))
           .orElseGet(() -> reason.map(probe.get()::seen).orElse(probe.get()));

@@ -90,8 +90,9 @@ record ProvisionProblems(StatusContext context) {
   }
 
   /**
-   * Reports a reverted Job that did not run again. A provisioning Job's name ends in a hash of its
-   * content, so a revert restores the name of a Job that has already completed.
+   * Reports a provisioning Job that did not run again after a commit was reverted. The Job's name
+   * ends in a hash of its content, so a revert restores the name of a Job that has already
+   * completed.
    */
   private Optional<Problem> reverted(K8sObject job) {
     String prefix = job.name().substring(0, job.name().lastIndexOf('-') + 1);

@@ -28,8 +28,9 @@ record Registration(int id, String rack, boolean isFenced) {
   }
 
   /**
-   * Returns the ids of the quorum's observers, the only trace of a registration in saved output
-   * without a list of brokers. A broker remains an observer for five minutes after it has stopped.
+   * Returns the ids of the quorum's observers. They indicate which brokers are registered when
+   * saved output has no broker list. A broker remains an observer for five minutes after it has
+   * stopped.
    */
   static List<Integer> observers(String text) {
     return OBSERVERS

@@ -17,7 +17,10 @@ import java.util.function.Supplier;
 public final class Rollout {
   private static final Duration PAUSE = Duration.ofSeconds(5);
 
-  /** Each query of Kafka starts a JVM in a broker pod, and a move can take hours. */
+  /**
+   * The polling interval while partitions move. It is long because each Kafka query starts a JVM in
+   * a broker pod, and a move can take hours.
+   */
   private static final Duration MOVE_PAUSE = Duration.ofSeconds(15);
 
   /** A clock that tests can replace. The timeout includes the time spent querying the cluster. */
@@ -137,8 +140,8 @@ public final class Rollout {
   }
 
   /**
-   * Describes the moves that are left. A move that needs the user is not waited for; {@link Status}
-   * reports it.
+   * Describes the partition moves that are still pending. Excludes moves that are blocked until the
+   * user acts, which {@link Status} reports.
    */
   private Optional<String> unfinishedMove() {
     if (committed.kafka().stream().allMatch(each -> Workload.isStopped(each.object()))) {
@@ -147,8 +150,8 @@ public final class Rollout {
     KafkaState state = kafka.get();
     Moves moves = new Moves(committed, state);
     if (!state.topics().isKnown()) {
-      // Without the pods/exec permission Kafka never answers, and only a drain is worth failing
-      // for.
+      // Without the pods/exec permission, Kafka can never be queried. In that case, keep waiting
+      // only if a broker is being drained.
       boolean isNeeded =
           state.isSlow() || state.isLeaderless() || !moves.declared().draining().isEmpty();
       return isNeeded ? Optional.of("Kafka to list its partitions") : Optional.empty();
@@ -184,7 +187,10 @@ public final class Rollout {
         .orElse(false);
   }
 
-  /** The init container applies topics and users. The pod is not ready while its mover is stuck. */
+  /**
+   * Returns whether the provisioner pod's init container has applied topics and users. Pod
+   * readiness is not a usable signal, because the pod is unready while a partition move is stuck.
+   */
   private static boolean isInitialized(PodState pod) {
     return pod.is("Initialized") && !pod.isTerminating();
   }

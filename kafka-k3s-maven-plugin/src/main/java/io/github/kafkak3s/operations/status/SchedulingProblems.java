@@ -57,7 +57,8 @@ record SchedulingProblems(StatusContext context) {
     String reasons = Stream.of(message.split(", "))
         .filter(isOfOtherNode.negate())
         .collect(Collectors.joining(", "));
-    // If nothing is left, the nodes have changed since the last scheduling attempt.
+    // If no reason remains, the Kubernetes nodes have changed since the last scheduling attempt, so
+    // keep the original message.
     return reasons.isEmpty() ? message : reasons;
   }
 }

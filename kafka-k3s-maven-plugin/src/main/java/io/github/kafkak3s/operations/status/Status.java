@@ -52,7 +52,8 @@ public record Status(List<Problem> problems, String summary) {
         Background.endsWithin(Duration.between(Instant.now(), firstLine), context.tools());
     String source = queries.source();
     long ready = context.pods(PodState::isReady).size();
-    // After a rejected revert, more pods can be ready than are committed.
+    // If the API server rejected a reverted scale-up, more pods can be ready than the committed
+    // manifests declare.
     String replicas = ready + " of " + Math.max(ready, replicas(context)) + " pods ready";
     lines.accept(committed.name() + (source.isEmpty() ? "" : " in " + source) + ": "
         + (isEarly ? Writes.of(context).text() + "; " : "") + replicas);

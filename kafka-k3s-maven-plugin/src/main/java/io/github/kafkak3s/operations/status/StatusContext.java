@@ -240,9 +240,9 @@ record StatusContext(
   }
 
   /**
-   * Returns whether a running pod has accepted a newer version of the Secret than the version that
-   * a process failed with. A pod gets the current files when it is created, and later updates with
-   * a delay.
+   * Returns whether a running pod has loaded a newer certificate than the certificate that made a
+   * process fail. A pod gets the current Secret files when it is created, but gets later updates
+   * with a delay.
    */
   boolean hasNewerCertificate(PodState pod, Termination failure) {
     List<CertificateInUse> all = certificatesInUse();

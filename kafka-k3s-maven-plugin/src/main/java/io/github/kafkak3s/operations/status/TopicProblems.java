@@ -18,7 +18,10 @@ import java.util.stream.Collectors;
 record TopicProblems(StatusContext context, Topics topics, Moves moves, Backups backups) {
   private static final Duration LOOKBACK = Duration.ofDays(1);
 
-  /** Matches the log messages with which a broker creates a replica, and leads or follows it. */
+  /**
+   * Matches the messages that a broker logs when it creates a replica, becomes a partition's
+   * leader, or becomes a follower.
+   */
   private static final Pattern REPLICA_EVENT =
       Pattern.compile("Created log for partition (\\S+) in "
           + "|] Leader (\\S+) .*starts at leader epoch ([0-9]+) from offset ([0-9]+)"
@@ -48,7 +51,10 @@ record TopicProblems(StatusContext context, Topics topics, Moves moves, Backups 
     return problems;
   }
 
-  /** Too few replicas are not a difference here, because {@link Moves} counts them as pending. */
+  /**
+   * Compares a declared topic with its live partitions. Missing replicas are not reported here,
+   * because {@link Moves} reports them as pending moves.
+   */
   private Optional<Problem> compare(DeclaredState.Topic topic, List<Partition> partitions) {
     String name = topic.name();
     if (topic.isAbsent()) {
@@ -73,7 +79,8 @@ record TopicProblems(StatusContext context, Topics topics, Moves moves, Backups 
   private Optional<Problem> changedConfig(DeclaredState.Topic topic) {
     Map<String, String> live = topics.configs().get(topic.name());
     return topic.config().entrySet().stream()
-        // The provisioner lowers the minimum while a partition has too few replicas for it.
+        // Ignore min.insync.replicas during a move, because the provisioner lowers that setting
+        // while a partition has too few replicas.
         .filter(each -> !(each.getKey().equals("min.insync.replicas") && moves.isPending()))
         .filter(each -> !isSame(each.getValue(), live.getOrDefault(each.getKey(), "")))
         .findFirst()
@@ -87,7 +94,10 @@ record TopicProblems(StatusContext context, Topics topics, Moves moves, Backups 
             rerun()));
   }
 
-  /** Kafka normalizes values, so {@code 0.50} equals {@code 0.5}. */
+  /**
+   * Returns whether a declared config value equals a live value. Kafka normalizes values, so {@code
+   * 0.50} equals {@code 0.5}.
+   */
   private static boolean isSame(String declared, String live) {
     try {
       return new BigDecimal(declared).compareTo(new BigDecimal(live)) == 0;
@@ -101,8 +111,9 @@ record TopicProblems(StatusContext context, Topics topics, Moves moves, Backups 
   }
 
   /**
-   * Reports partitions that restarted from an empty disk. Kafka's metadata shows nothing of that,
-   * so the report lasts as long as the broker's log has the messages, and at most a day.
+   * Reports partitions that restarted from an empty disk. Kafka's metadata does not record this
+   * loss, so it is reported only while the broker's log contains the evidence, and for at most a
+   * day.
    */
   List<Problem> lostRecords() {
     List<Problem> problems = new ArrayList<>();
@@ -116,8 +127,9 @@ record TopicProblems(StatusContext context, Topics topics, Moves moves, Backups 
   }
 
   /**
-   * Returns the partitions that a broker created and then led from offset 0, without following
-   * another leader first. Only a new partition does so in leader epoch 0.
+   * Returns the partitions that lost their records: the broker created the replica and became
+   * leader at offset 0 without following another leader first. Leader epoch 0 is excluded, because
+   * it indicates a new partition.
    */
   private List<String> emptied(FailureLog log) {
     Set<String> created = new HashSet<>();

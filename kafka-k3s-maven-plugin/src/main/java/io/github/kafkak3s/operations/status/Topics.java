@@ -20,7 +20,10 @@ record Topics(
     boolean isKnown, List<Partition> partitions, Map<String, Map<String, String>> configs) {
   static final Topics UNKNOWN = new Topics(false, List.of(), Map.of());
 
-  /** The inspect program prints this line, because an empty list looks like a failed query. */
+  /**
+   * The line that the inspect program prints if there are no topics, because empty output would
+   * look like a failed query.
+   */
   private static final String NONE = "The cluster has no topics.";
 
   private static final Pattern HEADER = Pattern.compile("Topic: (\\S+)\\s.*?Configs: ?(.*)");

@@ -3,12 +3,12 @@ package io.github.kafkak3s.operations.status;
 import java.util.stream.Stream;
 
 /**
- * A property of a problem that other parts of the diagnosis act on. A template in
- * {@code causes.yaml} or {@code errors.yaml} has the traits that it lists, and those of the
- * placeholders in its help.
+ * A property of a problem that other parts of the diagnosis act on. A message template in {@code
+ * causes.yaml} or {@code errors.yaml} lists its traits, and placeholders in the template's help
+ * text can imply further traits.
  */
 enum Trait {
-  /** The help changes the manifests, which starts a rolling update. */
+  /** The suggested fix changes the manifests, which starts a rolling update. */
   EDITS_MANIFESTS,
 
   /** A Kafka setting has a wrong value. */
@@ -20,7 +20,7 @@ enum Trait {
   /** Kafka responds too late to a probe. */
   PROBE_TIMEOUT,
 
-  /** The help can lead to the deletion of the pods' PVCs. */
+  /** The suggested fix can lead to the deletion of the pods' PVCs. */
   REPLACES_DISK;
 
   /** Returns the traits that a placeholder implies, given its name without the argument. */

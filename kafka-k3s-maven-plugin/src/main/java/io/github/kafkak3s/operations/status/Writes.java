@@ -43,7 +43,10 @@ record Writes(boolean isOutage, String text) {
         : outage(NO + (blocked == all ? "" : " to %s of %s partitions".formatted(blocked, all)));
   }
 
-  /** Infers the answer from the pods, because Kafka has not reported an active controller. */
+  /**
+   * Infers from the pod states whether clients can write. Used when Kafka has not reported an
+   * active controller.
+   */
   private static Writes withoutLeader(StatusContext context, long down) {
     KafkaState kafka = context.kafka();
     List<KafkaNode> brokers = context.committed().brokers();

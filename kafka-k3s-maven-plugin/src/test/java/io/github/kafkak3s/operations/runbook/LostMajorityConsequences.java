@@ -52,11 +52,14 @@ class LostMajorityConsequences {
     assertEquals(RECORDS, client.consume("old", "readers", RECORDS));
   }
 
-  /** Before Kafka 4.1, the pods are listed in {@code reformat} one at a time. */
+  /**
+   * Before Kafka 4.1, the recovery lists the pods that lost their disks in the {@code reformat}
+   * field of kafka.yaml, one pod at a time.
+   */
   @Reproduces({})
   void staticQuorumRecoversWithFirstReplacedDisk(String release) throws Exception {
     if (Reproduces.Releases.compare(release, "4.1") >= 0) {
-      return; // covered by FormingConsequences
+      return; // FormingConsequences covers this scenario for Kafka 4.1 and later.
     }
     String forming = GrowthConsequences.yaml(release, 3).replace("false", "true");
     try (EmittedCluster cluster = EmittedCluster.of(release, forming)) {

@@ -49,7 +49,10 @@ class PvcDeletionAdviceTest {
     assertEquals(List.of(), unguarded);
   }
 
-  /** The advice of {@code status} is not covered here: it can query the replicas itself. */
+  /**
+   * This test does not cover the messages of the {@code status} goal, because that goal can query
+   * the replicas itself before it advises deleting a PVC.
+   */
   @ParameterizedTest
   @ValueSource(strings = {"compiler", "lint", "mojo"})
   void messagesThatDeletePvcReferToTheReplicaCheck(String javaPackage) throws IOException {

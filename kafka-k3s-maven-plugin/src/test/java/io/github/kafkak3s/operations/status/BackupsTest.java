@@ -7,7 +7,10 @@ import java.util.ArrayList;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
-/** The simulated cluster has backups every two hours and a restore. The time is 18:45. */
+/**
+ * Tests the backup and restore output of {@code status}. The simulated cluster has backups every
+ * two hours and a restore, and the simulated time is 18:45.
+ */
 class BackupsTest {
   private static final String RESTORED = "restoreId=ebb577a9b54c\\nstate=succeeded";
 

@@ -95,7 +95,10 @@ class KubectlTest {
     }
   }
 
-  /** Each JVM started in a pod shares the broker's memory limit. */
+  /**
+   * The status goal must run its query in only one broker pod, because each JVM started in a pod
+   * shares the broker's memory limit.
+   */
   @Test
   void execsInOnlyOneBroker() throws Exception {
     CommittedManifests committed = StatesTest.committed("smallest");

@@ -14,7 +14,10 @@ import org.junit.jupiter.params.provider.CsvSource;
 class MovesTest {
   private static final long GIB = 1L << 30;
 
-  /** Broker 100 is being replaced by broker 2 in {@code t-0}, and still has {@code t-1}. */
+  /**
+   * A simulated drain of broker 100: its replica of {@code t-0} is moving to broker 2, and its
+   * replica of {@code t-1} has not moved yet.
+   */
   private static final String DRAINING = """
       partitions: |
         Topic: t Partition: 0 Leader: 0 Replicas: 0,2,100 Isr: 0,100 Adding Replicas: 2 Removing Replicas: 100 Elr:

@@ -100,8 +100,8 @@ class PodDeletionTest {
           controllers.ready().stream().filter(pod -> !deleted.contains(pod)).count();
       boolean costsMajority = left < controllers.ready().size()
           && left * 2 <= controllers.all().size()
-          // Exempt single nodes, which have no alternative, and expired certificates, which already
-          // broke the quorum.
+          // Two cases are exempt: a single-node cluster, which has no alternative to losing its
+          // quorum, and an expired certificate, which has already broken the quorum.
           && controllers.all().size() > 1
           && !problem.what().contains("expired");
       if (costsMajority || deleted.stream().anyMatch(starting::contains)) {

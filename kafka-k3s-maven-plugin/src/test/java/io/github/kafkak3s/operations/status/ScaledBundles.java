@@ -34,10 +34,16 @@ final class ScaledBundles {
   private static final String TOPICS = "topics: {notes: {partitions: 2, replicationFactor: 2,"
       + " config: {min.insync.replicas: 1, min.cleanable.dirty.ratio: '0.50', cleanup.policy: 'compact,delete'}}}";
 
-  /** A kafka.yaml, and the line that earlier commits have added to its desired state. */
+  /**
+   * The input for a test bundle: a kafka.yaml, and an extra line for the provisioner's desired
+   * state that earlier commits would have added.
+   */
   private record Source(String kafkaYaml, String placement) {}
 
-  /** The fourth broker is {@code kafka-more-0}, with the id 100. */
+  /**
+   * The inputs of the test bundles, keyed by bundle name. In these bundles, the fourth broker is
+   * {@code kafka-more-0}, with the id 100.
+   */
   private static final Map<String, Source> SOURCES = Map.of(
       "one-topic", new Source(KAFKA_YAML.formatted(TOPICS, ""), ""),
       "broker-added", new Source(FOUR, "added 100"),

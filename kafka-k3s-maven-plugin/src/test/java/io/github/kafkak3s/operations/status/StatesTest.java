@@ -106,7 +106,8 @@ class StatesTest {
       String bundle = state.textAt("bundle");
       StateCase after = StateCase.after(committed(bundle.isEmpty() ? "smallest" : bundle), state);
       after.problems().stream()
-          // Lost records stay lost, and a drain that the bundle makes impossible stays impossible.
+          // Exclude the problems that persist after recovery: lost records, and a broker that
+          // cannot be drained with the committed manifests.
           .filter(
               each -> !each.rule().equals("KK3503") && !each.what().contains("cannot be emptied"))
           .map(each -> state.textAt("state") + ": " + each.what())
