@@ -24,7 +24,10 @@ record NameChecks(boolean isDynamic, Findings findings) {
   private static final Set<String> RESERVED_POOLS =
       Set.of("topics", "bootstrap", "config", "namespace");
 
-  /** Pool names that are reserved if the cluster has topics or users or has been scaled up. */
+  /**
+   * Pool names that are reserved for the provisioner's objects. A cluster has a provisioner if it
+   * declares topics or users, or has been scaled up.
+   */
   private static final Pattern RESERVED_WITH_TOPICS =
       Pattern.compile("provision(-program|-[0-9]+)?");
 

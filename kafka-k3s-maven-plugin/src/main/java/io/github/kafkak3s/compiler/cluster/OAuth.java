@@ -144,8 +144,8 @@ public record OAuth(
     options.put(
         prefix + "sasl.enabled.mechanisms",
         hasPasswords ? "SCRAM-SHA-512," + MECHANISM : MECHANISM);
-    // If the login module has options, it needs an unsecured token for the broker. That token never
-    // leaves the broker.
+    // If the OAuth login module has options, it must also be able to create an unsecured token for
+    // the broker itself. That token never leaves the broker.
     options.put(
         own + "sasl.jaas.config",
         login(authority.isEmpty() ? "" : " unsecuredLoginStringClaim_sub=\"unused\""));

@@ -36,7 +36,10 @@ public enum Program {
     }
   }
 
-  /** Each jar is read once, because every environment of a kafka.yaml contains it. */
+  /**
+   * Caches the jars so that each is read only once, although every environment of a kafka.yaml
+   * needs the same jars.
+   */
   private static final Map<Program, Jar> JARS = new ConcurrentHashMap<>();
 
   private final String packageName;

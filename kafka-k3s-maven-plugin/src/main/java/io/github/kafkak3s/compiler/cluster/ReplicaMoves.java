@@ -11,8 +11,9 @@ import java.util.TreeMap;
 import java.util.TreeSet;
 
 /**
- * The changes of brokers and replication factors for which the provisioner moves replicas. A move
- * may outlast any number of commits, so each change is carried over until another reverses it.
+ * The broker and replication factor changes that require the provisioner to move replicas. A move
+ * can take longer than any number of commits, so each change stays in later bundles until another
+ * change reverses it.
  *
  * @param added the node ids of brokers that joined the running cluster or are no longer drained
  * @param draining the node ids of the pods in {@code drain}
@@ -26,9 +27,12 @@ public record ReplicaMoves(
     SortedSet<Integer> removed,
     SortedMap<String, Integer> shrinking,
     boolean raisesInternalTopics) {
-  /** Compares a cluster with its committed bundle. */
+  /**
+   * Determines the replica moves by comparing a cluster with its previously committed manifests.
+   */
   public static ReplicaMoves of(Cluster cluster) {
-    // A pool with the provisioner's name leaves no room for a provisioner.
+    // If a pool name collides with the provisioner's object names, no provisioner can be generated,
+    // so the committed broker placement is ignored.
     CommittedPlacement committed =
         cluster.pools().stream().anyMatch(pool -> NameChecks.collidesWithProvisioner(pool.name()))
             ? CommittedPlacement.NONE
@@ -63,7 +67,9 @@ public record ReplicaMoves(
     return new ReplicaMoves(added, draining, removed, shrinking, raisesInternalTopics);
   }
 
-  /** Returns whether there are moves that even a cluster without declared topics needs. */
+  /**
+   * Returns whether replica moves require a provisioner, even if the cluster declares no topics.
+   */
   boolean needProvisioner() {
     return !added.isEmpty() || !draining.isEmpty() || !removed.isEmpty() || raisesInternalTopics;
   }

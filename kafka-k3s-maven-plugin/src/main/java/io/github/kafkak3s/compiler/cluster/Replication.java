@@ -111,8 +111,8 @@ public record Replication(List<Setting> settings) {
   }
 
   /**
-   * Returns the min ISR of an internal topic. A high replication factor does not raise it above the
-   * cluster's min ISR, or 2 if that is higher.
+   * Returns the min ISR of an internal topic: one less than its replication factor, at least 1, and
+   * at most the larger of 2 and the cluster's min ISR.
    */
   private static int internalTopicMinIsr(int factor, int minIsr) {
     return Math.min(minIsrFor(factor), Math.max(DEFAULT_REPLICATION - 1, minIsr));

@@ -45,7 +45,8 @@ public final class Retention {
     int onVolume = (partitions + storage.volumes() - 1) / storage.volumes();
     long share =
         Quantity.of(storage.size()).mebibytes() * 8 / 10 / Math.max(MIN_PARTITIONS, onVolume);
-    // The active segment is never deleted, so Kafka's default is too large for a small volume.
+    // Kafka never deletes the active segment, so its default segment size is too large for a small
+    // volume.
     boolean isWritten = config.written().containsKey(SEGMENT);
     long written = isWritten ? config.number(SEGMENT) / MEBI : 0;
     long ofKafka = Long.parseLong(config.catalogue().defaultOf(SEGMENT)) / MEBI;

@@ -107,7 +107,8 @@ public final class SecurityOptions {
     }
     if (security.isAuthorized()) {
       options.put("authorizer.class.name", AUTHORIZER);
-      // Use the full subject. User names cannot contain '=', so no user can match this principal.
+      // The super user is the full certificate subject (CN=...). User names cannot contain '=', so
+      // no declared user can match this principal.
       boolean isOpen =
           listeners.stream().anyMatch(each -> each.authentication() == Authentication.NONE);
       options.put("super.users", "User:CN=" + cluster + (isOpen ? ";User:ANONYMOUS" : ""));

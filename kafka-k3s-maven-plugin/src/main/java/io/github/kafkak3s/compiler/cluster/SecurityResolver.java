@@ -53,8 +53,8 @@ final class SecurityResolver {
   private static final String REGULAR_EXPRESSION = ".*";
 
   /**
-   * Limits spelling suggestions, because each compares a name with every topic. Hundreds of unknown
-   * names suggest that topics are managed elsewhere.
+   * The maximum number of spelling suggestions. Each suggestion compares a name with every topic,
+   * and hundreds of unknown names suggest that topics are managed elsewhere.
    */
   private static final int MAX_HINTS = 100;
 

@@ -190,7 +190,8 @@ final class TopicResolver {
               .formatted(name, factor, option, least),
           "write %s: %s into its config".formatted(option, factor - 1));
     }
-    // Skip topics with two replicas: they need min ISR 1 to stay writable during a restart.
+    // Topics with two replicas are not reported, because they need min ISR 1 to stay writable
+    // during a broker restart.
     if (factor >= 3 && least == 1 && config.containsKey(option)) {
       findings.add(
           MIN_ISR_ONE,

@@ -4,7 +4,10 @@ import io.fabric8.kubernetes.api.model.GenericKubernetesResource;
 import io.fabric8.kubernetes.api.model.HasMetadata;
 import io.github.kafkak3s.core.yaml.JsonWriter;
 
-/** Undoes part of level 8: the certificate alert compares the series of one exporter pod. */
+/**
+ * Undoes part of defaults version 8. In earlier versions, the certificate alert compares the time
+ * series of a single exporter pod instead of aggregating over all exporter pods.
+ */
 record BeforeAggregatedCertificateAlert() implements Downgrade {
   @Override
   public void other(HasMetadata object) {

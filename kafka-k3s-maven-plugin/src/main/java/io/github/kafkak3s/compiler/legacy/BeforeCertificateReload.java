@@ -16,9 +16,10 @@ import java.util.List;
 import java.util.Map;
 
 /**
- * Undoes level 7: Kafka reads the ConfigMap directly instead of a per-pod copy, and loads its
- * certificate only at startup. Certificates therefore last ten years and are renewed after five, so
- * that routine upgrades pick them up.
+ * Undoes defaults version 7. In earlier versions, Kafka reads the ConfigMap directly instead of a
+ * per-pod copy, and loads its certificate only at startup. Certificates therefore last ten years
+ * and are renewed after five, so that the restarts of routine upgrades load the renewed
+ * certificate.
  */
 record BeforeCertificateReload(Cluster cluster) implements Downgrade {
   /** Fills in a format script template without the steps that copy the config. */

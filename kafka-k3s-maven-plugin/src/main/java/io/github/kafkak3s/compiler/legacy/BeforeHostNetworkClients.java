@@ -10,8 +10,8 @@ import java.util.List;
 import java.util.Map;
 
 /**
- * Undoes part of level 8: ports that are open to all pods select all namespaces, which excludes
- * pods on the host network.
+ * Undoes part of defaults version 8. In earlier versions, NetworkPolicy rules that open a port to
+ * all pods use a selector for all namespaces, which does not match pods on the host network.
  */
 record BeforeHostNetworkClients(Cluster cluster) implements Downgrade {
   @Override

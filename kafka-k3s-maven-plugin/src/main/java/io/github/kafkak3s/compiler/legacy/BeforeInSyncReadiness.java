@@ -12,7 +12,8 @@ import java.util.Map;
 import java.util.Optional;
 
 /**
- * Undoes level 5: a broker is ready once its port is open, and bootstrap Services wait for that.
+ * Undoes defaults version 5. In earlier versions, a broker is ready as soon as its port is open,
+ * and bootstrap Services route only to ready brokers.
  */
 record BeforeInSyncReadiness(Cluster cluster) implements Downgrade {
   @Override

@@ -15,8 +15,9 @@ import io.github.kafkak3s.compiler.render.Volumes;
 import java.util.List;
 
 /**
- * Undoes level 8: {@code node.jar} is part of the ConfigMap of each pool that runs it, and
- * {@code format} and the exporter have no CPU limit.
+ * Undoes defaults version 8. In earlier versions, {@code node.jar} is stored in the ConfigMap of
+ * each pool that runs it, and the {@code format} init container and the metrics exporter have no
+ * CPU limit.
  */
 record BeforeProgramConfigMaps(Cluster cluster) implements Downgrade {
   static boolean isNodeProgram(Cluster cluster, HasMetadata object) {

@@ -11,8 +11,9 @@ import io.github.kafkak3s.compiler.render.MonitoringRenderer;
 import java.util.Map;
 
 /**
- * Undoes level 4, apart from the provisioner ({@link ProvisionerJob}): PVC templates have no
- * status, Kafka's own pods are not admitted as clients, and certificate expiry is not monitored.
+ * Undoes defaults version 4, except for the provisioner, which {@link ProvisionerJob} handles. In
+ * earlier versions, PVC templates have no status, the NetworkPolicy does not allow Kafka's own pods
+ * to connect as clients, and certificate expiry is not monitored.
  */
 record BeforeProvisionerDeployment(Cluster cluster) implements Downgrade {
   @Override
@@ -31,7 +32,8 @@ record BeforeProvisionerDeployment(Cluster cluster) implements Downgrade {
             .replaceFirst("(?s)  tlscheck:\n.*", ""));
     String name = object.getMetadata().getName();
     if (object instanceof NetworkPolicy policy && name.equals(cluster.name())) {
-      // Only the first rule, for replication, admits Kafka's own pods.
+      // In the older NetworkPolicy, only the first ingress rule, which is for replication, allows
+      // traffic from Kafka's own pods.
       policy.getSpec().getIngress().stream()
           .skip(1)
           .filter(rule -> !rule.getFrom().isEmpty())

@@ -10,8 +10,9 @@ import io.github.kafkak3s.compiler.render.Probes;
 import java.util.Map;
 
 /**
- * Undoes level 6: the readiness probe runs a Kafka tool instead of reading the status of the Java
- * agent. If the pod has no memory to spare for the tool, the probe only checks the port.
+ * Undoes defaults version 6. In the previous version, the readiness probe runs a Kafka command-line
+ * tool instead of reading the status file of the Java agent. If the pod has too little memory for
+ * the tool, the probe only checks the port.
  */
 record BeforeReadinessAgent(Cluster cluster) implements Downgrade {
   @Override

@@ -14,9 +14,10 @@ import java.util.List;
 import java.util.Map;
 
 /**
- * Undoes level 3: the format script ignores data of other installations, the startup probe waits 15
- * minutes for any disk, a failed pod's status has no log, and the Namespace has the cluster's
- * labels and always enforces Pod Security.
+ * Undoes defaults version 3. In earlier versions, the format script ignores data from other Kafka
+ * installations, the startup probe waits 15 minutes regardless of disk size, a failed pod's status
+ * does not include its log, and the Namespace has the cluster's labels and always enforces Pod
+ * Security.
  */
 record BeforeSaferStartup(Cluster cluster) implements Downgrade {
   @Override

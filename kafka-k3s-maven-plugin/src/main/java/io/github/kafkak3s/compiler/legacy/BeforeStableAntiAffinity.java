@@ -8,7 +8,10 @@ import io.github.kafkak3s.core.kafka.Role;
 import java.util.List;
 import java.util.TreeSet;
 
-/** Undoes level 2: a broker-only pool gives the other pools an anti-affinity term for each role. */
+/**
+ * Undoes defaults version 2. In version 1, if the cluster has a broker-only pool, every pool gets
+ * one anti-affinity term for each of its roles.
+ */
 record BeforeStableAntiAffinity(Cluster cluster) implements Downgrade {
   @Override
   public void statefulSet(StatefulSet set, Pool pool) {

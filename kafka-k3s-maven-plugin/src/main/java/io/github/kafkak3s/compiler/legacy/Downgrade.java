@@ -63,7 +63,7 @@ interface Downgrade {
     ((GenericKubernetesResource) object).setAdditionalProperty("spec", GenericObject.spec(yaml));
   }
 
-  /** Returns a resource of this package. */
+  /** Returns the text of a classpath resource in this package. */
   static String resource(String name) {
     return Resources.text(Downgrade.class, name);
   }

@@ -6,7 +6,10 @@ import io.github.kafkak3s.compiler.render.AdmissionPolicyRenderer;
 import java.util.List;
 import java.util.Set;
 
-/** Restores the first admission policy, which is deleted together with the bundle. */
+/**
+ * Restores the first released version of the ValidatingAdmissionPolicy, which has no deletion
+ * protection and is deleted together with the other manifests.
+ */
 record FirstAdmissionPolicy(Cluster cluster) implements Downgrade {
   static final Set<String> PRUNED_LAST = Set.of(
       "ConfigMap",

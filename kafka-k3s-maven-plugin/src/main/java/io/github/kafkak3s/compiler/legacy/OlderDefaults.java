@@ -54,11 +54,13 @@ public final class OlderDefaults implements Compatibility {
   }
 
   /**
-   * Returns the newest level that one rolling update can safely reach from a committed level.
+   * Returns the newest defaults version that one rolling update can safely reach from the committed
+   * version.
    *
-   * <p>Brokers at level 6 load {@code node.jar} directly from their pool's ConfigMap. Level 8
-   * removes it from there, so a container that restarted before its pod was replaced could not
-   * start. Such a bundle first moves to level 7, at which each pod keeps a copy.
+   * <p>Brokers at version 6 load {@code node.jar} directly from their pool's ConfigMap. Version 8
+   * removes the jar from that ConfigMap, so a container that restarted before its pod was replaced
+   * could not start. A bundle at version 6 therefore first moves to version 7, in which each pod
+   * keeps a copy of the jar.
    */
   public static Level reachableFrom(Level committed) {
     return committed == Level.READINESS_AGENT ? Level.CERTIFICATE_RELOAD : Level.newest();

@@ -19,8 +19,8 @@ import java.util.List;
 import java.util.Map;
 
 /**
- * Renders the provisioning Job used by the first three levels of defaults. Object names end in a
- * content hash, so a change creates new objects and the sync prunes the old ones.
+ * Renders the provisioning Job of defaults versions 1 to 3. Object names end in a content hash, so
+ * a change creates new objects and the GitOps sync prunes the old objects.
  */
 final class ProvisionerJob {
   /** The provisioner's exit code for errors that a retry cannot fix. */

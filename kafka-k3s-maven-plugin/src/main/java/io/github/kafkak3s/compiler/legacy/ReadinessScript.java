@@ -14,8 +14,9 @@ import io.github.kafkak3s.manifests.nodes.InSyncScript;
 import java.util.List;
 
 /**
- * The readiness script of level 5, which runs a Kafka tool. A cluster that formed before level 6
- * keeps the script at later levels, because pods that have not been replaced yet still run it.
+ * The readiness script of defaults version 5, which runs a Kafka command-line tool. A cluster that
+ * was created before version 6 keeps the script in later versions, because pods that have not been
+ * replaced yet still run it.
  */
 record ReadinessScript(Cluster cluster) implements Downgrade {
   /**

@@ -18,7 +18,9 @@ import java.util.stream.Collectors;
  * Any other jar is replaced with the current jar, so {@code check} fails if a jar was modified.
  */
 public final class ReleasedJars {
-  /** A released jar, and the newest level whose pods it can serve. */
+  /**
+   * The digest of a released jar, and the newest defaults version that the jar is compatible with.
+   */
   private record Release(Program program, Level newestLevel, String sha256) {}
 
   private static final List<Release> RELEASES = List.of(
@@ -69,7 +71,10 @@ public final class ReleasedJars {
     return jars;
   }
 
-  /** Reads the jar by its line, which also works if the file has merge conflict markers. */
+  /**
+   * Extracts a jar from a ConfigMap's text. It searches for the line instead of parsing YAML, so
+   * that it also works on files with merge conflict markers.
+   */
   private static Optional<Program.Jar> read(String configMap, Program program) {
     String key = "\n  " + program.fileName() + ": ";
     int start = configMap.indexOf(key);

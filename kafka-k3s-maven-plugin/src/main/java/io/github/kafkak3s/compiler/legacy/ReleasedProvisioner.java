@@ -12,8 +12,8 @@ import io.github.kafkak3s.compiler.render.ProvisionRenderer;
 import java.util.List;
 
 /**
- * Restores the provisioner of levels 4 to 7. A bundle keeps it, with its committed jar, for as long
- * as its Deployment would otherwise stay unchanged.
+ * Restores the provisioner of defaults versions 4 to 7. A bundle keeps the older provisioner and
+ * its committed jar until another change modifies the provisioner's Deployment.
  */
 record ReleasedProvisioner(Cluster cluster) implements Downgrade {
   @Override
@@ -30,7 +30,10 @@ record ReleasedProvisioner(Cluster cluster) implements Downgrade {
     }
   }
 
-  /** The init container did all the work, and there was no mover, DNS config or CPU limit. */
+  /**
+   * Restores the older provisioner pod, in which the init container does all the work. That pod has
+   * no {@code mover} container, DNS config or CPU limit.
+   */
   private static void restorePod(PodSpec pod) {
     Container provision = pod.getInitContainers().get(0);
     Container idle = pod.getContainers().get(0);

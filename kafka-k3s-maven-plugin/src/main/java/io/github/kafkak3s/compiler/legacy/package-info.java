@@ -2,13 +2,14 @@
  * Reproduces the output of older plugin versions for committed bundles.
  *
  * <p>The renderers produce only the current output. Each {@code Before…} class undoes the changes
- * of one {@link io.github.kafkak3s.compiler.cluster.Defaults.Level}, and
- * {@link io.github.kafkak3s.compiler.legacy.OlderDefaults} applies these classes from the newest
- * level down to the level of the bundle.
+ * of one defaults version ({@link io.github.kafkak3s.compiler.cluster.Defaults.Level}), and {@link
+ * io.github.kafkak3s.compiler.legacy.OlderDefaults} applies these classes from the newest version
+ * down to the version of the bundle.
  *
- * <p>To change what an existing kafka.yaml compiles to, change the renderer and undo the change in
- * the class of the newest level, provided that level has not been released. A change of the
- * provisioner is undone in {@code ReleasedProvisioner} instead, because a bundle gets the current
- * provisioner without restarting Kafka. {@code ReleasedBundlesTest} verifies every byte.
+ * <p>To change the output for an existing kafka.yaml, change the renderer and undo the change in
+ * the class of the newest defaults version, provided that version has not been released. Undo
+ * changes to the provisioner in {@code ReleasedProvisioner} instead, because a bundle can get the
+ * current provisioner without restarting Kafka. {@code ReleasedBundlesTest} verifies the older
+ * output byte for byte.
  */
 package io.github.kafkak3s.compiler.legacy;

@@ -26,7 +26,8 @@ public final class AcceptedChanges {
   private AcceptedChanges() {}
 
   /**
-   * Adds the annotation to the objects that the admission policy and {@code check} read it from.
+   * Adds the {@code kafka-k3s/accepted} annotation to the objects on which the admission policy and
+   * the {@code check} goal look for it.
    *
    * @param accepted the space-separated rule ids; may be empty
    */
@@ -43,7 +44,7 @@ public final class AcceptedChanges {
     }
   }
 
-  /** Returns the longest accepted list in a manifest's text, or an empty string. */
+  /** Returns the longest list of accepted rule ids in a manifest's text, or an empty string. */
   public static String read(String text) {
     String longest = "";
     Matcher line = LINE.matcher(text);
@@ -53,14 +54,14 @@ public final class AcceptedChanges {
     return longest;
   }
 
-  /** Returns the accepted list from an object's annotations, or an empty string. */
+  /** Returns the list of accepted rule ids from an object's annotations, or an empty string. */
   public static String of(Map<String, String> annotations) {
     return annotations.getOrDefault(KEY, "");
   }
 
   /**
-   * Returns why the admission policy would reject an update, phrased to follow "the manifests";
-   * empty if the update is allowed.
+   * Returns the reason why the admission policy would reject an update, or empty if the update is
+   * allowed. The reason completes a sentence that starts with "the manifests".
    *
    * @param live the annotations of the object in the cluster
    * @param committed the annotations in the manifest
@@ -80,7 +81,7 @@ public final class AcceptedChanges {
             : "remove " + String.join(", ", removed) + ", with replicas and votes");
   }
 
-  /** Concatenates two accepted lists. */
+  /** Concatenates two space-separated lists of accepted rule ids. */
   public static String join(String first, String then) {
     return (first + " " + then).strip();
   }

@@ -41,12 +41,16 @@ public final class AdmissionPolicyRenderer {
       "StatefulSet");
 
   /**
-   * The kinds that Argo CD must prune last, so that the API server can reject the rest of a change
-   * first. The set is minimal because Argo CD then waits until everything else is healthy.
+   * The object kinds that Argo CD must prune last, so that the API server can reject the rest of a
+   * change before anything is deleted. The set is kept small, because Argo CD delays pruning these
+   * kinds until all other objects are healthy.
    */
   static final Set<String> PRUNED_LAST = Set.of("PodDisruptionBudget", "Service", "StatefulSet");
 
-  /** The policy variable that holds the changes accepted in the policy's own commit. */
+  /**
+   * The name of the admission policy variable that lists the breaking changes accepted as of the
+   * commit that generated the policy.
+   */
   private static final String ACCEPTED = "acceptedHere";
 
   private AdmissionPolicyRenderer() {}
@@ -134,8 +138,8 @@ public final class AdmissionPolicyRenderer {
     ObjectMeta metadata = Labels.metadata(cluster, name(cluster));
     metadata.setNamespace(null);
 
-    // Keep the policy, and so protect the cluster, after kubectl delete -k or removal of an
-    // Application or Kustomization.
+    // The finalizer keeps the policy in place, so the cluster stays protected after kubectl delete
+    // -k or the removal of an Argo CD Application or Flux Kustomization.
     metadata.setFinalizers(List.of("kafka-k3s/protection"));
     metadata.setAnnotations(
         Labels.withUserEntries(NamespaceRenderer.pruneProtection(), cluster.annotations()));

@@ -27,7 +27,10 @@ final class BackupPod {
   private static final String TOOLS = "/opt/kafka-k3s";
   static final String RESTIC = TOOLS + "/restic";
 
-  /** The credentials are also mounted, for variables that name a file, such as RESTIC_CACERT. */
+  /**
+   * The mount path of the storage credentials. They are mounted as files because some environment
+   * variables, such as RESTIC_CACERT, take a file path.
+   */
   private static final String CREDENTIALS = "/etc/kafka-k3s-storage";
 
   private final Cluster cluster;
@@ -39,7 +42,7 @@ final class BackupPod {
   private final List<VolumeMount> mounts = new ArrayList<>();
 
   /**
-   * Starts a pod.
+   * Creates a builder for a backup, prune or restore pod.
    *
    * @param command the first argument of the program, and the name of its container
    * @param settings the name of a ConfigMap of {@link BackupSettings}
@@ -55,7 +58,8 @@ final class BackupPod {
         Volumes.configMap("program", ProgramRenderer.name(cluster, Program.BACKUP)),
         MountPaths.PROGRAM);
     addReadOnly(Volumes.scratch("tools", "128Mi"), TOOLS);
-    // restic keeps the index of the repository, and the data that it is uploading, here.
+    // restic uses the temporary directory for the repository index and for the data that it is
+    // uploading.
     add(Volumes.scratch("tmp", "4Gi"), MountPaths.TMP);
     backup
         .spec()
@@ -64,7 +68,7 @@ final class BackupPod {
             Volumes.volume("credentials", "secret", Map.of("secretName", secret)), CREDENTIALS));
   }
 
-  /** Returns a pod that only accesses the repository. */
+  /** Returns a pod that accesses only the restic repository and mounts no broker volumes. */
   PodSpec withoutBroker() {
     Placement.applyPodFields(PodSpecFields.ofProvision(cluster.spec()), pod);
     return build();
@@ -76,7 +80,8 @@ final class BackupPod {
         .given(PoolSpec.RUN_AS_USER)
         .ifPresent(user -> pod.setSecurityContext(PodTemplateRenderer.security(user)));
     pod.setAdditionalProperty(Placement.TOLERATIONS, Placement.tolerations(pool));
-    // This also keeps the pod from binding a new volume to a node before the broker is scheduled.
+    // Pod affinity to the broker also prevents this pod from binding a new volume to a Kubernetes
+    // node before the broker is scheduled.
     Map<String, Object> sameNode = Json.object(
         "labelSelector",
         Map.of("matchLabels", Map.of("statefulset.kubernetes.io/pod-name", broker.podName())),

@@ -28,10 +28,13 @@ record BackupRenderer(Cluster cluster, Backup backup) {
   private static final int BACKUP_TTL_SECONDS = 60;
   private static final int RESTORE_TTL_SECONDS = 300;
 
-  /** Bounds the time for which a stuck backup keeps deleted segments on the disk. */
+  /**
+   * The deadline of a backup Job. It limits how long a stuck backup keeps deleted segments on the
+   * disk.
+   */
   private static final long DEADLINE_SECONDS = Duration.ofHours(12).toSeconds();
 
-  /** The exit code of the program if a retry would fail in the same way. */
+  /** The exit code with which {@code backup.jar} reports an error that a retry cannot fix. */
   private static final int NEEDS_USER = 2;
 
   /**
@@ -64,7 +67,10 @@ record BackupRenderer(Cluster cluster, Backup backup) {
     }
   }
 
-  /** Brokers take turns, so that each finds most of its segments in the repository already. */
+  /**
+   * Renders a broker's backup CronJob. The brokers' schedules are staggered, so that most of a
+   * broker's segments are already in the repository when its backup runs.
+   */
   private HasMetadata backupCronJob(ClusterNode broker, Duration interval, String settings) {
     long minutes = interval.toMinutes();
     long offset =
@@ -73,7 +79,8 @@ record BackupRenderer(Cluster cluster, Backup backup) {
         ? "%s-59/%s * * * *".formatted(offset, minutes)
         : "%s %s-23/%s * * *".formatted(offset % 60, offset / 60, minutes / 60);
     PodSpec pod = new BackupPod(cluster, backup, "backup", settings).nextTo(poolOf(broker), broker);
-    // A restarted container removes the hard links of a killed one.
+    // Restart the container on failure, so that it removes the hard links that a killed container
+    // left behind.
     pod.setRestartPolicy("OnFailure");
     Map<String, Object> job = job(pod, 2);
     job.put("activeDeadlineSeconds", DEADLINE_SECONDS);
@@ -83,7 +90,10 @@ record BackupRenderer(Cluster cluster, Backup backup) {
     return cronJob;
   }
 
-  /** During a restore, the first backups of a new cluster must not expire those it needs. */
+  /**
+   * Renders the CronJob that prunes old backups. It is suspended during a restore, so that the
+   * first backups of a new cluster do not expire the backups that the restore needs.
+   */
   private HasMetadata pruneCronJob(String settings) {
     PodSpec pod = new BackupPod(cluster, backup, "prune", settings).withoutBroker();
     pod.setRestartPolicy("Never");

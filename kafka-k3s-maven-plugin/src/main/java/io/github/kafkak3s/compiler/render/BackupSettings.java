@@ -11,7 +11,10 @@ import io.github.kafkak3s.core.kafka.PropertiesText;
 import java.util.LinkedHashMap;
 import java.util.Map;
 
-/** Renders the input files of {@code backup.jar}. Its class {@code Settings} reads them. */
+/**
+ * Renders the input files of {@code backup.jar}, which are read by the {@code Settings} class in
+ * that jar.
+ */
 record BackupSettings(Cluster cluster, Backup backup) {
   ConfigMap forBackup() {
     Map<String, String> settings = common(backup.clusterTag());

@@ -33,8 +33,9 @@ public final class CertificateRenderer {
   }
 
   /**
-   * Returns the Certificate of an application. Its Secret also has the key and the certificate in
-   * one file, which Kafka's Java client requires of a PEM keystore.
+   * Returns the cert-manager Certificate for a client application. The resulting Secret also
+   * contains the key and the certificate in one file, because Kafka's Java client requires that
+   * format for a PEM keystore.
    */
   public static Map<String, Object> ofClient(Cluster cluster, String user, String namespace) {
     Map<String, Object> spec = new LinkedHashMap<>();

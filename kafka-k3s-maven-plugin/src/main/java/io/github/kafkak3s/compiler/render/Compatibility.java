@@ -29,7 +29,10 @@ public interface Compatibility {
    */
   default void adjust(HasMetadata object, Optional<Pool> pool) {}
 
-  /** Adds objects that replace the provisioner's Deployment, and returns whether it did. */
+  /**
+   * Adds objects in place of the provisioner's Deployment if the bundle needs them, and returns
+   * whether the Deployment was replaced.
+   */
   default boolean replaceProvisioner(HashedObjects objects) {
     return false;
   }

@@ -77,7 +77,7 @@ final class ConfigChecksum {
     }
     content.remove(FormatScript.POLICY_KEY);
     content.remove(Program.NODE.fileName());
-    content.remove(InSyncScript.KEY); // The probe rereads it on every run.
+    content.remove(InSyncScript.KEY); // The readiness probe rereads its script on every run, so a change needs no restart.
     if (!withScript) {
       content.remove(FormatScript.SCRIPT_KEY);
     }

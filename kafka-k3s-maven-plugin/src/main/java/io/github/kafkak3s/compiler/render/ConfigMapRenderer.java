@@ -22,7 +22,7 @@ final class ConfigMapRenderer {
       data.put(propertiesKey(node.podName()), PropertiesText.write(node.options()));
     }
     if (cluster.security().isPresent()) {
-      // For Kafka's tools in the pod.
+      // Kafka's command-line tools in the pod need client properties to connect over TLS.
       data.put(ProvisionState.CLIENT_KEY, ProvisionState.client(cluster));
     }
     data.put(logging.key(), logging.text());

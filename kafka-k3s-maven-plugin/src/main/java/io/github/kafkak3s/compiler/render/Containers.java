@@ -58,7 +58,8 @@ public final class Containers {
         MountPaths.config(FormatScript.SCRIPT_KEY)));
     container.setArgs(List.of(MountPaths.COPY));
     container.setVolumeMounts(Volumes.mountsOfFormat(cluster, pool));
-    // Depends only on the pool, so that a CPU limit in one pool does not restart the others.
+    // The limits of the init container depend only on its own pool, so that setting a CPU limit in
+    // one pool does not restart other pools.
     Map<String, String> limits = limits(List.of(pool), "500m", "256Mi");
     container.setResources(resources(Map.of("cpu", "100m", "memory", "256Mi"), limits));
     return container;
@@ -112,8 +113,9 @@ public final class Containers {
   }
 
   /**
-   * Joins the JVM options. If they select another collector, disables the G1 set by Kafka's script,
-   * because the JVM does not start with two.
+   * Joins the JVM options. If the options select another garbage collector, this method also
+   * disables G1, which Kafka's start script enables, because the JVM does not start with two
+   * collectors.
    */
   private static String jvmOptions(List<String> options) {
     boolean isOther =

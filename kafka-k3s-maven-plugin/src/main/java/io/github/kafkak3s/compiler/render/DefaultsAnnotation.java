@@ -7,14 +7,18 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /**
- * The annotations that record the defaults of a bundle. They are on the StatefulSets, not on the
- * pod templates, so changing them restarts no pod. Level 1 has no annotations.
+ * The annotations that record the defaults version of a bundle. They are on the StatefulSets, not
+ * on the pod templates, so changing them does not restart any pod. Defaults version 1 has no
+ * annotations.
  */
 public final class DefaultsAnnotation {
   private static final String LEVEL = "kafka-k3s/defaults";
   private static final String FORMED = "kafka-k3s/formed-with-defaults";
 
-  /** Matches a generated line. A YAML parser would fail on a file with merge conflict markers. */
+  /**
+   * Matches a generated annotation line. A regular expression is used because a YAML parser would
+   * fail on a file with merge conflict markers.
+   */
   private static final Pattern LINE =
       Pattern.compile("(?m)^ {4}(" + LEVEL + "|" + FORMED + "): \"([0-9]{1,6})\"$");
 

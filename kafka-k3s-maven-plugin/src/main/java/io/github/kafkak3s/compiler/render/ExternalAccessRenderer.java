@@ -33,8 +33,8 @@ final class ExternalAccessRenderer {
     for (ClusterNode broker : cluster.brokers()) {
       Service service = service(cluster, listener, broker.podName(), exposure.portOf(broker.id()));
       service.getSpec().setSelector(Map.of("statefulset.kubernetes.io/pod-name", broker.podName()));
-      // A broker can lead partitions before it is ready. The headless Service also publishes it
-      // that early.
+      // A broker can lead partitions before it is ready, so its Service must publish unready
+      // addresses, as the headless Service does.
       service.getSpec().setPublishNotReadyAddresses(true);
       services.add(service);
     }

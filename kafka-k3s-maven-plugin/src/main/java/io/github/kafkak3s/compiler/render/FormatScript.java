@@ -29,12 +29,15 @@ public final class FormatScript {
   private static final String CONTROLLER =
       Resources.text(FormatScript.class, "format-controller.sh");
 
-  /** The script for clusters in which only the format policy decides. */
+  /**
+   * The format script for clusters in which the format policy file alone decides whether a disk may
+   * be formatted.
+   */
   private static final String BY_POLICY = Resources.text(FormatScript.class, "format-by-policy.sh");
 
   /**
-   * The script prologue for pods that keep a copy of their config. Pods with older defaults pass no
-   * copy directory.
+   * The first part of the format script, for pods that keep a copy of their config. Pods with older
+   * defaults do not pass a directory for the copy.
    */
   private static final String RESTARTED = """
       copy=$*
@@ -88,7 +91,8 @@ public final class FormatScript {
         .replace("@run-class@", cluster.image().kind().tool("kafka-run-class"))
         .replace("@storage-tool@", cluster.image().kind().tool("kafka-storage"))
         .replace("@cluster-id@", cluster.clusterId())
-        // Controllers that cannot elect themselves may always format an empty disk.
+        // A controller without a voter list cannot elect itself leader, so it may always format an
+        // empty disk.
         .replace("@guarded@", isDynamic ? LISTS_VOTERS : "^process.roles=.*controller")
         .replace("@more@", version + (isDynamic ? OBSERVES : ""));
   }

@@ -40,7 +40,10 @@ final class NamespaceRenderer {
     return annotations;
   }
 
-  /** Returns whether the namespace is named after Kafka or the cluster: {@code kafka-prod}. */
+  /**
+   * Returns whether the namespace name contains "kafka" or the cluster name as a word, as in {@code
+   * kafka-prod}.
+   */
   private static boolean isDedicatedToKafka(Cluster cluster) {
     String words = "-" + cluster.namespace() + "-";
     return words.contains("-kafka-") || words.contains("-" + cluster.name() + "-");

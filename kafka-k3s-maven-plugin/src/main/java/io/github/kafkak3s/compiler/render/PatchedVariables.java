@@ -15,12 +15,12 @@ import java.util.Map;
 import java.util.function.Function;
 
 /**
- * Handles environment variables that a patch adds to a container whose {@code env NAME=…} command
- * overrides them. List-valued variables are appended to the command's value; all others are
- * reported.
+ * Handles environment variables that a patch adds to a container, but that the container's {@code
+ * env NAME=…} command would override. Variables that hold lists are appended to the value in the
+ * command; all other variables are reported.
  *
  * @param addsLists whether to append list-valued variables; false for older defaults, to avoid
- *     restarting pods
+ * restarting pods
  */
 record PatchedVariables(boolean addsLists, Findings findings) {
   /** The separator of each list-valued variable. */

@@ -164,7 +164,8 @@ final class Patches {
         return object;
       }
     }
-    // The result is still a map, because it still has a kind.
+    // The cast is safe: the patched document is still a map, because its kind field was verified
+    // above.
     return Annotations.copyOf((Map<?, ?>) YamlTrees.inOrder(document));
   }
 

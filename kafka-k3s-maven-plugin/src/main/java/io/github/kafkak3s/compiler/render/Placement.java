@@ -110,8 +110,8 @@ public final class Placement {
 
   /**
    * Returns the roles that need an anti-affinity term. If every controller is also a broker, the
-   * broker term covers both. Adding a pool does not change this, because a static quorum gets no
-   * new controllers.
+   * term for the broker role covers both roles. Adding a pool does not change the result, because a
+   * static quorum cannot get new controllers.
    */
   private static List<Role> rolesToSpread(Cluster cluster, Pool pool) {
     List<Role> roles = new ArrayList<>(new TreeSet<>(pool.roles()));

@@ -26,7 +26,10 @@ public final class Probes {
    */
   private static final int MINUTES_TO_REGISTER = 10;
 
-  /** One week. A broker that needs longer to start is considered hung. */
+  /**
+   * The upper bound for the startup time, one week. A broker that needs longer to start is
+   * considered hung.
+   */
   private static final int MAX_MINUTES = 10_080;
 
   /** The status file that the readiness agent writes. */

@@ -19,7 +19,8 @@ public final class ProgramRenderer {
   }
 
   /**
-   * Returns the jar that a cluster runs: its committed jar if that is kept, else the current jar.
+   * Returns the jar that a cluster runs: the released jar from the committed bundle if the bundle
+   * keeps one, otherwise the current jar.
    */
   public static Program.Jar jar(Cluster cluster, Program program) {
     Program.Jar kept = cluster.defaults().releasedJars().get(program);

@@ -17,7 +17,10 @@ final class ProvisionPatch {
   private static final String CONTAINER = TEMPLATE + "spec/containers/0";
   private static final String INIT_CONTAINER = TEMPLATE + "spec/initContainers/0";
 
-  /** The restart policy, which only a Job's pods can change. */
+  /**
+   * The JSON pointer of the pod's restart policy. A patch can change the policy in a Job, but not
+   * in a Deployment.
+   */
   private static final String RESTART = TEMPLATE + "spec/restartPolicy";
 
   private ProvisionPatch() {}
@@ -29,7 +32,10 @@ final class ProvisionPatch {
         : kind;
   }
 
-  /** Translates an operation for the other kind; empty if that kind has no matching field. */
+  /**
+   * Translates a patch operation from the Job to the Deployment or vice versa. Returns an empty
+   * list if the target kind has no matching field.
+   */
   static List<PatchOperation> translated(PatchOperation operation, boolean isForDeployment) {
     String path = operation.path();
     boolean isInPod = path.startsWith(TEMPLATE) || path.startsWith("/metadata/");

@@ -33,7 +33,10 @@ public final class ProvisionRenderer {
   private static final String MOVER = "mover";
   private static final String MAIN_CLASS = "io.github.kafkak3s.provision.Provision";
 
-  /** Runs the mover, and frees its memory when it is done. A failure restarts the container. */
+  /**
+   * The shell command that runs the replica mover and then idles, which frees the JVM's memory. If
+   * the mover fails, the container restarts.
+   */
   private static final String RUN_THEN_IDLE = "\"$@\" && exec tail -f /dev/null";
 
   private static final int MAX_WAIT_SECONDS = 7 * 24 * 60 * 60;
@@ -84,8 +87,8 @@ public final class ProvisionRenderer {
     Container provision = container(cluster, MountPaths.CONFIG);
     provision.setCommand(command(cluster, "--apply"));
     provision.setResources(resources(cluster));
-    // Its only purpose is to keep patches valid that refer to it, by name or as the first
-    // container.
+    // The idle container exists only so that patches that refer to it, by name or as the first
+    // container, remain valid.
     Container idle = Containers.ofImage("idle", cluster);
     idle.setCommand(List.of("tail", "-f", "/dev/null"));
     idle.setResources(Containers.resources(
@@ -93,14 +96,16 @@ public final class ProvisionRenderer {
     PodSpec pod = pod(cluster, states, programName(cluster));
     pod.setInitContainers(List.of(provision));
     pod.setContainers(List.of(idle, mover(cluster)));
-    // The bootstrap name has four dots. With the default of 5, musl tries the node's search domains
-    // first, and gives up if one of them answers without a record.
+    // The bootstrap host name has four dots. With the default ndots of 5, the musl resolver tries
+    // the Kubernetes node's search domains first, and gives up if one of them answers without a
+    // record.
     PodDNSConfig dns = new PodDNSConfig();
     dns.setOptions(List.of(new PodDNSConfigOption("ndots", "2")));
     pod.setDnsConfig(dns);
     pod.setTerminationGracePeriodSeconds(1L);
-    // No surge, so the old state is never applied after the new state. Unlike Recreate, a pod on a
-    // dead node does not block the rollout.
+    // maxSurge is 0, so that an old pod never applies the old state after a new pod applied the new
+    // state. Unlike with the Recreate strategy, a pod on a dead Kubernetes node does not block the
+    // rollout.
     RollingUpdateDeployment update = new RollingUpdateDeployment();
     update.setMaxSurge(new IntOrString(0));
     update.setMaxUnavailable(new IntOrString(1));
@@ -111,7 +116,8 @@ public final class ProvisionRenderer {
     spec.setStrategy(new DeploymentStrategy(update, "RollingUpdate"));
     spec.setRevisionHistoryLimit(1);
 
-    // Brokers and Secrets can arrive late. Neither should fail the rollout.
+    // The progress deadline is long, because brokers and Secrets can become available late and that
+    // should not fail the rollout.
     spec.setProgressDeadlineSeconds(MAX_WAIT_SECONDS);
     return deployment;
   }
@@ -122,14 +128,17 @@ public final class ProvisionRenderer {
     List<String> command = new ArrayList<>(List.of("/bin/sh", "-c", RUN_THEN_IDLE, MOVER));
     command.addAll(command(cluster, "--move"));
     mover.setCommand(command);
-    // It does not manage users, so it gets no passwords.
+    // The mover container does not manage users, so it gets no passwords.
     mover.setArgs(List.of(MountPaths.CONFIG, MountPaths.config(ProvisionState.CLIENT_KEY)));
     mover.getVolumeMounts().removeIf(mount -> mount.getMountPath().equals(MountPaths.PASSWORDS));
     mover.setResources(resources(cluster));
     return mover;
   }
 
-  /** Requests are low because the pod reserves them for its whole lifetime, mostly idle. */
+  /**
+   * Returns the resources of a provisioner container. The requests are low, because the pod
+   * reserves them for its whole lifetime and is mostly idle.
+   */
   private static ResourceRequirements resources(Cluster cluster) {
     return Containers.resources(
         Map.of("cpu", "20m", "memory", "64Mi"), Containers.helperLimits(cluster, "500m", "256Mi"));

@@ -50,8 +50,8 @@ public final class ProvisionState {
   public static String text(Cluster cluster) {
     StringBuilder text = new StringBuilder(
         "# The desired state of the cluster. Anything that is not listed here is left as it is.\n");
-    // From Kafka 4.1, a running cluster only picks this up as a dynamic default. If pools differ,
-    // the controllers' value is used.
+    // Since Kafka 4.1, a running cluster applies a changed min.insync.replicas only if it is set as
+    // a dynamic default. If pools have different values, the controllers' value is used.
     String minIsr = cluster.controllers().get(0).options().get(MIN_ISR).strip();
     text.append("default ").append(MIN_ISR).append('=').append(minIsr).append('\n');
     if (cluster.metadataVersion().isPresent()) {

@@ -56,7 +56,8 @@ public final class Volumes {
       String secret = listener.exposure().flatMap(Exposure::certificate).orElseThrow();
       volumes.add(volume(TLS + "-" + listener.portName(), "secret", Map.of("secretName", secret)));
     }
-    // Added last so that the list indexes in patches stay valid. A ConfigMap holds at most 1 MiB.
+    // The config copy volume is added last, so that the list indexes in users' patches stay valid.
+    // Its size limit is ample, because a ConfigMap holds at most 1 MiB.
     volumes.add(scratch(COPY, "16Mi"));
     return volumes;
   }

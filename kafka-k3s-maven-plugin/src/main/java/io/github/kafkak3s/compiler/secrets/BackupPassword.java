@@ -10,7 +10,10 @@ import java.nio.file.Path;
 import java.util.Map;
 import java.util.Optional;
 
-/** The Secret with the password of a cluster's restic repository, in its Secrets directory. */
+/**
+ * The Secret that holds the password of a cluster's restic backup repository. It is stored in the
+ * cluster's local Secrets directory.
+ */
 public record BackupPassword(Cluster cluster, Path directory) {
   public String secretName() {
     return BackupSpec.passwordSecret(cluster.name());
@@ -25,8 +28,8 @@ public record BackupPassword(Cluster cluster, Path directory) {
   }
 
   /**
-   * Writes a Secret with a random password. It is immutable, so that applying a second one cannot
-   * replace the only password that opens the repository.
+   * Writes a Secret with a random password. The Secret is immutable, so that applying a newly
+   * generated Secret cannot overwrite the only password that opens the repository.
    */
   public void create() throws IOException {
     Map<String, String> data = Map.of("RESTIC_PASSWORD", Passwords.random());

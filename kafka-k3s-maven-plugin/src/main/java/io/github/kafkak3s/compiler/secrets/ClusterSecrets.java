@@ -68,7 +68,8 @@ final class ClusterSecrets {
     if (needsOwnCa()) {
       names.add(caSecretName());
     }
-    // Every TLS cluster has this Secret, so an empty result means the wrong kubectl context.
+    // Every TLS cluster has the brokers' certificate Secret, so an empty kubectl result means that
+    // the kubectl context is wrong.
     names.add(nodeSecretName());
     names.addAll(names());
     return "kubectl -n %s get secret --ignore-not-found -o yaml %s"
@@ -203,9 +204,10 @@ final class ClusterSecrets {
   }
 
   /**
-   * Returns the bootstrap address without the cluster domain. With {@code ndots:5}, the full name
-   * is first tried in the Kubernetes node's search domains, where musl (Alpine) may give up. The
-   * cluster domain precedes those domains in the search list.
+   * Returns the bootstrap address without the cluster domain. With {@code ndots:5}, a fully
+   * qualified name would first be tried in the Kubernetes node's search domains, where the musl
+   * resolver (Alpine) may give up. The short name resolves earlier, because the cluster domain
+   * comes first in the search list.
    */
   private String bootstrapAddress(Listener listener) {
     return "%s-bootstrap.%s.svc:%s".formatted(cluster.name(), cluster.namespace(), listener.port());

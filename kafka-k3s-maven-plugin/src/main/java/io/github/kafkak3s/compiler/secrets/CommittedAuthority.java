@@ -41,8 +41,8 @@ public record CommittedAuthority(Path file, boolean isInUse, boolean isNew) {
   }
 
   /**
-   * Returns whether the cluster already ran with TLS. With {@code plaintext: used} or reused
-   * volumes, TLS is only being introduced.
+   * Returns whether the cluster has already run with TLS. If kafka.yaml sets {@code plaintext:
+   * used} or reuses existing volumes, TLS is still being introduced and the result is false.
    */
   private static boolean hasFormedWithTls(KafkaSpec spec) {
     return !spec.value(KafkaSpec.BOOTSTRAP)
@@ -62,7 +62,8 @@ public record CommittedAuthority(Path file, boolean isInUse, boolean isNew) {
   }
 
   /**
-   * Returns a copy that treats the cluster as having no Secrets, regardless of the committed files.
+   * Returns a copy of this state in which the cluster has no Secrets yet, regardless of the
+   * committed files.
    */
   public CommittedAuthority ofNewSecrets() {
     return new CommittedAuthority(file, false, true);

@@ -23,7 +23,7 @@ record IssuerAuthority(PrivateDirectory directory) {
     if (!Files.exists(file)) {
       return Optional.empty();
     }
-    // Encoding the certificates again drops everything else, such as a private key.
+    // Re-encode the certificates to drop any other content of the file, such as a private key.
     Optional<String> pem = normalized(Files.readString(file, StandardCharsets.ISO_8859_1));
     if (pem.isEmpty()) {
       throw new IOException(ClusterSecrets.CA + " does not contain PEM certificates. Delete it, and"
@@ -33,8 +33,9 @@ record IssuerAuthority(PrivateDirectory directory) {
   }
 
   /**
-   * Stores the CA of the brokers' Secret. A file that already has this CA is kept, because it may
-   * also have the next CA of a rotation.
+   * Stores the CA certificate from the brokers' Secret in {@code ca.crt}. If the file already
+   * contains this CA, it is left unchanged, because during a CA rotation it may also contain the
+   * next CA.
    */
   void importFrom(String secret) throws IOException {
     Optional<String> fetched =

@@ -257,7 +257,10 @@ public final class SecretDirectory {
     return Files.readString(file(name));
   }
 
-  /** Returns whether a Secret's file exists and has more than a password. */
+  /**
+   * Returns whether a Secret's file exists and is complete, as opposed to a hand-written file that
+   * contains only a password.
+   */
   private boolean exists(String name) {
     return Files.exists(file(name)) && ownPassword(name).isEmpty();
   }
@@ -311,7 +314,10 @@ public final class SecretDirectory {
     }
   }
 
-  /** Reads the CA if possible. It may be encrypted when there is nothing to sign. */
+  /**
+   * Reads the CA, or returns empty if it is unreadable. An encrypted CA Secret is acceptable when
+   * no certificate needs to be signed.
+   */
   private Optional<Authority> findAuthority(String name) throws IOException {
     try {
       return Optional.of(authority(name));

@@ -115,7 +115,7 @@ final class SecretManifest {
           ? Optional.empty()
           : Optional.of(new String(value, StandardCharsets.UTF_8));
     } catch (IllegalArgumentException e) {
-      // Not base64, for example because SOPS encrypted it.
+      // The value is not valid base64, for example because SOPS encrypted it.
       return Optional.empty();
     }
   }

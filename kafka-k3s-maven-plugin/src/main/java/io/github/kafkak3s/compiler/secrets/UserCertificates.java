@@ -18,9 +18,10 @@ import java.util.Map;
 import java.util.Optional;
 
 /**
- * The manifests of users whose client certificates cert-manager issues: for each user a Secret with
- * the client files, and a Certificate that makes cert-manager add the key, the certificate and the
- * CA to that Secret. cert-manager preserves the other keys of an existing Secret.
+ * Generates the manifests for users whose client certificates are issued by cert-manager. Each user
+ * gets a Secret with the client config files, and a Certificate that makes cert-manager add the
+ * private key, the certificate and the CA to that Secret. cert-manager preserves the other keys of
+ * an existing Secret.
  *
  * <p>The manifests contain nothing confidential. They are not part of the bundle, because a
  * client's namespace may not exist yet or may belong to another team.
@@ -77,10 +78,12 @@ public record UserCertificates(Cluster cluster) {
   private String manifest(User user, String namespace) {
     Map<String, String> data =
         new LinkedHashMap<>(new ClientOptions(options(MOUNT_PATH)).files(""));
-    // An external client has the files in its working directory.
+    // Use relative paths for external clients, which keep the certificate files in their working
+    // directory.
     data.putAll(new ClusterSecrets(cluster).externalFiles(options("")));
     String name = User.secretName(cluster.name(), user.name());
-    // The Secret has no type, so that it can be applied to a Secret that cert-manager created.
+    // The Secret manifest has no type, so that it can also be applied on top of a Secret that
+    // cert-manager has already created.
     return SecretManifest.write(namespace, name, cluster.name(), Optional.empty(), data)
         + "---\n"
         + YamlWriter.write(CertificateRenderer.ofClient(cluster, user.name(), namespace));

@@ -58,14 +58,14 @@ public abstract class Fields<M> {
   }
 
   /** Returns a field's value, or empty if the field is omitted. */
-  @SuppressWarnings("unchecked") // the value was parsed by the field's own type
+  @SuppressWarnings("unchecked") // the cast is safe, because the value was parsed by the field's own type
   public final <T> Optional<Located<T>> find(Field<M, T> field) {
     return Optional.ofNullable((Located<T>) values.written().get(field));
   }
 
   /**
-   * Returns the {@link PodSpecFields} set in this section by name, as manifest trees located at
-   * their keys.
+   * Returns the {@link PodSpecFields} that are set in this section, by name. Each value is a
+   * manifest tree, and its source location is that of the field's key.
    */
   public final Map<String, Located<Object>> podFields() {
     Map<String, Located<Object>> fields = new TreeMap<>();

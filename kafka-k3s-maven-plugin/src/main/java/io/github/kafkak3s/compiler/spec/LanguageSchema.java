@@ -48,7 +48,7 @@ public final class LanguageSchema {
     return JsonWriter.write(schema);
   }
 
-  @SuppressWarnings("unchecked") // "properties" is always a map by field name
+  @SuppressWarnings("unchecked") // the cast is safe, because "properties" is always a map keyed by field name
   private static Map<String, Object> properties(Map<String, Object> schema) {
     return (Map<String, Object>) schema.get("properties");
   }

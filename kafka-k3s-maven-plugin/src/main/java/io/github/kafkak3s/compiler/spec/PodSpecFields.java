@@ -53,8 +53,9 @@ public final class PodSpecFields {
   }
 
   /**
-   * Returns the provisioner's scheduling fields. They come from the first broker pool, whose nodes
-   * are allowed to run the image and may have it cached.
+   * Returns the node selector and tolerations for the provisioner pod. They are copied from the
+   * first broker pool, because that pool's Kubernetes nodes are allowed to run the Kafka image and
+   * may have it cached.
    */
   public static Map<String, Located<Object>> ofProvision(KafkaSpec spec) {
     Map<String, Located<Object>> fields = spec.value(KafkaSpec.NODE_POOLS)

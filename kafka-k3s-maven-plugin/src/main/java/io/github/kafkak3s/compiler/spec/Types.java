@@ -241,7 +241,8 @@ final class Types {
 
     @Override
     public Map<String, Object> schema(boolean partial) {
-      // A merge patch replaces a list as a whole (RFC 7396), so its items are complete.
+      // A merge patch replaces a list as a whole (RFC 7396), so list items always use the full
+      // schema with required fields.
       return Json.object("type", "array", "items", item.schema(false));
     }
 
@@ -306,8 +307,8 @@ final class Types {
     }
 
     /**
-     * Reports a field that appears at the level of the entry names, and returns whether there was
-     * one.
+     * Reports a field that is not indented below an entry name, and returns whether such a field
+     * was found.
      */
     private boolean reportsMissingIndentation(YamlMap map, Findings findings) {
       YamlMap.Entry named = null;

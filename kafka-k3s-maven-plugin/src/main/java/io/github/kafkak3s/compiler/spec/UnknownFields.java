@@ -92,7 +92,8 @@ record UnknownFields(RecordType<?> shape, YamlMap map, List<String> names) {
   }
 
   /**
-   * Returns this map's name if it is a {@code spec} field that is indented as if it were a pool.
+   * Returns the key of this map if it is a {@code spec} field that is mistakenly indented under
+   * {@code nodePools}, where it looks like a pool.
    */
   private Optional<String> fieldOfSpec() {
     List<String> path = JsonPointer.tokens(map.pointer());
@@ -124,7 +125,10 @@ record UnknownFields(RecordType<?> shape, YamlMap map, List<String> names) {
         : nestedSectionHint(name).or(() -> parentSectionHint(name)).or(() -> podFieldHint(name));
   }
 
-  /** Returns the field, such as {@code topics}, whose entries accept all keys of the given map. */
+  /**
+   * Returns the name of the map-valued field, such as {@code topics}, under which the given map
+   * would be a valid entry.
+   */
   private Optional<String> fieldOfItems(YamlMap item) {
     for (Field<?, ?> field : shape.fields()) {
       RecordType<?> items = field.type().shapes().get(".<name>");

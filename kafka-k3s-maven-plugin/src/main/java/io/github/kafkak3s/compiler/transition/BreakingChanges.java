@@ -37,7 +37,7 @@ final class BreakingChanges {
     return environment.isEmpty() ? "" : " -Dkafka-k3s.environment=" + environment;
   }
 
-  /** Marks the rules that the new manifests list as accepted. */
+  /** Records the rule ids that the new manifests already list as accepted breaking changes. */
   void accept(Set<String> rules) {
     inManifests.addAll(rules);
   }
@@ -49,14 +49,20 @@ final class BreakingChanges {
     return newlyAccepted;
   }
 
-  /** Records a safe change in the manifests, because the admission policy rejects it otherwise. */
+  /**
+   * Marks a safe change as accepted in the manifests, because the admission policy would otherwise
+   * reject the change.
+   */
   void acceptForAdmissionPolicy(Rule rule) {
     if (!inManifests.contains(rule.id())) {
       newlyAccepted.add(rule.id());
     }
   }
 
-  /** Reports a change at the committed manifest, and returns whether the change is rejected. */
+  /**
+   * Reports a breaking change at its location in the committed manifest, and returns whether the
+   * change is rejected.
+   */
   boolean add(Rule rule, Place place, String message, String help) {
     return add(rule, place, message, help, "to continue anyway");
   }

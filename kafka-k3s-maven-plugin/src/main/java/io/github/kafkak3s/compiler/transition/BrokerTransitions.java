@@ -46,8 +46,8 @@ record BrokerTransitions(ClusterFacts before, ClusterFacts after, BreakingChange
   }
 
   /**
-   * Estimates the Kubernetes nodes needed: the most pods that any pod must be apart from, plus that
-   * pod.
+   * Estimates how many Kubernetes nodes the pods need. For each pod it counts the pod itself and
+   * all pods that anti-affinity keeps off its node, and returns the largest count.
    */
   private static int kubernetesNodes(ClusterFacts facts) {
     Collection<KafkaNode> nodes = facts.nodes().values();

@@ -80,7 +80,7 @@ final class ClusterFacts {
     Map<String, List<YamlNode>> documents = new TreeMap<>();
     Findings faults = new Findings();
     files.forEach((name, text) -> {
-      // The kustomization only lists the files, and is always rewritten.
+      // Skip kustomization.yaml, because it only lists the other files and is always regenerated.
       if (!name.equals(Bundle.KUSTOMIZATION)) {
         String file = directory + "/" + name;
         texts.put(file, text);
@@ -324,7 +324,7 @@ final class ClusterFacts {
         .orElse(Long.MAX_VALUE);
   }
 
-  /** Returns the list of {@link AcceptedChanges}. */
+  /** Returns the space-separated rule ids in the {@link AcceptedChanges} annotation. */
   String accepted() {
     return statefulSets.values().stream()
         .map(set -> AcceptedChanges.of(set.annotations()))

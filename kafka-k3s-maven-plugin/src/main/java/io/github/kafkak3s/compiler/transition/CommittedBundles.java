@@ -24,8 +24,8 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Predicate;
 
 /**
- * The generated files in the output directory or in another commit, which are the build's best
- * knowledge of what is running. Files are read lazily and cached.
+ * The generated files in the output directory or in another commit. The build assumes that these
+ * files describe the running cluster. Files are read lazily and cached.
  */
 public final class CommittedBundles {
   private final Path output;
@@ -100,7 +100,8 @@ public final class CommittedBundles {
   }
 
   /**
-   * Returns a bundle's accepted changes; see {@link AcceptedChanges}.
+   * Returns the rule ids of a bundle's accepted breaking changes, both committed and newly
+   * accepted; see {@link AcceptedChanges}.
    *
    * @param former the directory in which the bundle is currently committed
    */
@@ -114,8 +115,8 @@ public final class CommittedBundles {
   }
 
   /**
-   * Returns the sorted bundle directories that kafka.yaml no longer produces. A renamed cluster or
-   * environment is found among them.
+   * Returns the sorted bundle directories that kafka.yaml no longer produces. If a cluster or
+   * environment was renamed, its old directory is in this list.
    *
    * @param present the directories that kafka.yaml produces now
    */

@@ -66,8 +66,8 @@ record ImmutableSettings(ClusterFacts before, ClusterFacts after, BreakingChange
         "--alter --entity-type brokers --entity-default --add-config %s=%s"
             .formatted(MIN_ISR, now));
     if (value(before, FACTOR).equals("1") && isChanged(FACTOR)) {
-      // A new replica counts towards the replication factor immediately but is not in sync until it
-      // is copied.
+      // Raise min ISR last: a new replica counts towards the replication factor immediately, but is
+      // not in sync until its data has been copied.
       breaking.addStep(
           MIN_ISR_CHANGE_IGNORED,
           "last, once every topic has its new replicas, set %s, which stays %s until then: earlier, writes would wait for the copying"
@@ -165,7 +165,10 @@ record ImmutableSettings(ClusterFacts before, ClusterFacts after, BreakingChange
     return facts.setting(option, hasDefault ? facts.defaultOf(option) : "");
   }
 
-  /** Adds a step because Kafka applies a new default replication factor only to new topics. */
+  /**
+   * Adds a manual step if a default replication factor changes, because Kafka applies the new value
+   * only to new topics.
+   */
   private void compareFactors() {
     if (isProvisioned("*", "replicas") && isChanged(FACTOR)) {
       return;

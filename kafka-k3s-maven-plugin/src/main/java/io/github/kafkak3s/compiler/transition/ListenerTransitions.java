@@ -43,8 +43,8 @@ record ListenerTransitions(ClusterFacts before, ClusterFacts after, BreakingChan
   }
 
   /**
-   * Reports if Kafka nodes with the given role would be unreachable during the rolling restart, and
-   * returns whether it did.
+   * Reports a finding if Kafka nodes with the given role would be unreachable during the rolling
+   * restart. Returns whether a finding was reported.
    */
   private boolean isReported(Role role, NodeListeners was, NodeListeners now) {
     String old = was.listenerFor(role);

@@ -34,9 +34,9 @@ record NodeListeners(
    * The connection details of a listener.
    *
    * @param protocol the security protocol
-   * @param isCertificateAsked whether clients need a certificate
+   * @param requiresCertificate whether clients need a certificate
    * @param external the external bootstrap address, such as {@code k3s.lan:31090}; empty for an
-   *     internal listener
+   * internal listener
    */
   record Opened(int port, SecurityProtocol protocol, boolean requiresCertificate, String external) {
     @Override

@@ -20,8 +20,8 @@ import java.util.stream.Collectors;
 /** Checks changes to the set of controllers. */
 record QuorumTransitions(ClusterFacts before, ClusterFacts after, BreakingChanges breaking) {
   /**
-   * Reports unsafe quorum changes. Returns true if a scale-up is rejected, in which case other
-   * findings about cluster size would mislead.
+   * Reports unsafe quorum changes. Returns true if a scale-up is rejected, so that the caller can
+   * skip other findings about the cluster size, which would be misleading.
    */
   boolean compare() {
     if (!canJoin()) {
@@ -99,7 +99,10 @@ record QuorumTransitions(ClusterFacts before, ClusterFacts after, BreakingChange
         : "change the image and the listeners of nodes in a separate commit: then controllers can join the running cluster";
   }
 
-  /** A single pool may omit its first node id, but several pools may not. */
+  /**
+   * Returns the part of the help text that tells the user to set {@code firstNodeId}. The field is
+   * optional with a single pool, but required once a second pool is added.
+   */
   private String firstNodeId() {
     return after.statefulSets().size() > 1
         ? ""
@@ -110,7 +113,10 @@ record QuorumTransitions(ClusterFacts before, ClusterFacts after, BreakingChange
                 .orElse(0));
   }
 
-  /** Returns a pool of brokers for kafka.yaml, with unused node ids and the present disk size. */
+  /**
+   * Returns a kafka.yaml snippet for a new broker pool, with unused node ids and the current disk
+   * size.
+   */
   private String brokerPool(int replicas) {
     int highestId = after.nodes().values().stream()
         .flatMap(node -> node.nodeId().stream())

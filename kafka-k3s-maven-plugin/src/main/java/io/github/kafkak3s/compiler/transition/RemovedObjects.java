@@ -42,7 +42,8 @@ final class RemovedObjects {
     boolean hasPolicy = after.objects().values().stream().anyMatch(object -> object.is(POLICY));
     for (K8sObject object : gone.values()) {
       if (object.is(POLICY)) {
-        // The policy rejects manifests that omit it, so a sync never gets as far as deleting it.
+        // The admission policy rejects manifests that no longer include it, so a sync fails before
+        // it can delete the policy. The user must delete it manually.
         breaking.addStep(
             IMMUTABLE_CHANGE,
             "after the push, delete the admission policy, and sync again: until then the API server rejects these manifests",

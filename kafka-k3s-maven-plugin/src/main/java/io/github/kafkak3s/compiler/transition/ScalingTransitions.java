@@ -11,11 +11,17 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 
-/** Checks that brokers are drained before they are removed, and announces moves of replicas. */
+/**
+ * Checks that brokers are drained before they are removed, and tells the user which replicas a
+ * change will move.
+ */
 record ScalingTransitions(ClusterFacts before, ClusterFacts after, BreakingChanges breaking) {
   private static final String WAIT = "mvn kafka-k3s:status -Dkafka-k3s.wait=600";
 
-  /** Pods are matched by name, because a renamed pod gets a new disk regardless of its node id. */
+  /**
+   * Reports brokers that the change removes. Brokers are matched by pod name, because a renamed pod
+   * gets a new disk regardless of its node id.
+   */
   void checkRemovedBrokers() {
     Map<String, KafkaNode> brokers = before.nodes(Role.BROKER);
     Set<String> left = after.nodes(Role.BROKER).keySet();
@@ -71,7 +77,10 @@ record ScalingTransitions(ClusterFacts before, ClusterFacts after, BreakingChang
             BrokerTransitions.names(pods));
   }
 
-  /** Names the command to wait with, because pods are ready long before their replicas are. */
+  /**
+   * Adds a manual step with the command that waits for replica moves, because pods become ready
+   * long before their replicas have been copied.
+   */
   void announceMoves() {
     List<String> added = podsWithNewLine("added");
     List<String> drained = podsWithNewLine("drain");

@@ -180,7 +180,10 @@ record StatefulSetTransitions(ClusterFacts before, ClusterFacts after, BreakingC
     breaking.addStep(STORAGE_SHRINK, "then " + replacePvcs);
   }
 
-  /** Names the data that exists only on a StatefulSet's PVCs, whatever the replication factors. */
+  /**
+   * Describes the data that exists only on a StatefulSet's PVCs, regardless of replication factors.
+   * Returns empty unless the StatefulSet has the only broker or the only controller.
+   */
   private Optional<String> onlyCopy(K8sObject set) {
     if (isOnlyNode(Role.BROKER, set)) {
       return Optional.of("every record");
@@ -241,8 +244,8 @@ record StatefulSetTransitions(ClusterFacts before, ClusterFacts after, BreakingC
   }
 
   /**
-   * Adds the step that recreates a StatefulSet. It comes after the push, or Argo CD or Flux would
-   * restore the old version.
+   * Adds the manual step that deletes and recreates a StatefulSet. The step must follow the Git
+   * push, or Argo CD or Flux would restore the old StatefulSet.
    */
   private void addReplacement(K8sObject set) {
     breaking.addStep(

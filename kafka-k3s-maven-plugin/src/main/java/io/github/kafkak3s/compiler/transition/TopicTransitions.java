@@ -105,8 +105,9 @@ record TopicTransitions(ClusterFacts before, ClusterFacts after, BreakingChanges
   }
 
   /**
-   * Handles a partition increase, which moves most keys to new partitions. Reports it for compacted
-   * topics; otherwise returns a description for the reordering note.
+   * Handles a partition increase, which moves most keys to new partitions. For a compacted topic,
+   * this method reports a finding. For other topics, it returns a description for the manual step
+   * that warns about record order.
    */
   private Optional<String> compareMore(String name, int partitions, int more, Fact was, Fact now) {
     if (!isCompacted(was, before) && !isCompacted(now, after)) {

@@ -125,7 +125,10 @@ public final class Transitions {
     return isSame;
   }
 
-  /** A quick text check that avoids parsing new bundles without Secrets. */
+  /**
+   * Returns whether a bundle's text contains the word "secret". This quick check avoids parsing new
+   * bundles that need no Secrets.
+   */
   private static boolean mentionsSecrets(Bundle bundle) {
     return bundle.files().values().stream().anyMatch(text -> text.contains("secret"));
   }

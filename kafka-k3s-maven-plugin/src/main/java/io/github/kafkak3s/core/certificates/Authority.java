@@ -114,7 +114,8 @@ public final class Authority {
     PrivateKey privateKey =
         KeyFactory.getInstance(algorithm).generatePrivate(new PKCS8EncodedKeySpec(encoded));
     Authority authority = new Authority(kind, privateKey, parsed, CERTIFICATE_LIFETIME);
-    // Verifying a trial certificate fails if the key belongs to a different CA.
+    // Check that the key matches the CA certificate by issuing a trial certificate and verifying
+    // its signature.
     Identity trial = authority.issue(parsed.getSubjectX500Principal(), List.of(), List.of());
     trial.chain().get(0).verify(parsed.getPublicKey());
     return authority;

@@ -139,7 +139,10 @@ record CertificateRequest(
     return new GeneralNames(all.toArray(GeneralName[]::new));
   }
 
-  /** Returns the key identifier that a CA declares. Tools compute it in different ways. */
+  /**
+   * Returns the subject key identifier in a CA certificate, and computes it only if it is missing,
+   * because other tools may compute the identifier differently.
+   */
   private static SubjectKeyIdentifier keyIdOf(X509Certificate ca) throws GeneralSecurityException {
     SubjectKeyIdentifier declared =
         SubjectKeyIdentifier.fromExtensions(new JcaX509CertificateHolder(ca).getExtensions());

@@ -30,7 +30,10 @@ import javax.crypto.spec.PBEParameterSpec;
  * @param chain the key's certificate, followed by the CA certificate
  */
 public record Identity(PrivateKey key, List<X509Certificate> chain) {
-  /** Kafka looks up a key's cipher by the name in the file. Only this cipher works on every JDK. */
+  /**
+   * The algorithm for encrypting private keys. Kafka looks up the cipher by the name in the PEM
+   * file, and only this algorithm works on every JDK.
+   */
   private static final String ENCRYPTION = "PBEWithSHA1AndDESede";
 
   private static final int SALT = 8;

@@ -5,7 +5,10 @@ import java.util.stream.Collectors;
 
 /** Generates random passwords. */
 public final class Passwords {
-  /** Omits characters that are easily confused, such as O and 0. */
+  /**
+   * The characters used in passwords. Characters that are easily confused, such as O and 0, are
+   * omitted.
+   */
   private static final String LETTERS = "ABCDEFGHJKLMNPQRSTUVWXYZabcdefghijkmnopqrstuvwxyz23456789";
 
   private static final int LENGTH = 32;

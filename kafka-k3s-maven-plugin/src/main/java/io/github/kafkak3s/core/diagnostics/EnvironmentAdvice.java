@@ -49,7 +49,8 @@ public record EnvironmentAdvice(String file, List<String> environments) {
         ? names(List.copyOf(affected), count) + " below environments"
         : "environments." + affected.iterator().next();
     if (!isShared(finding)) {
-      // The help may name fields that the environment inherits, and that others share.
+      // Name the environment in the help, because the help may refer to inherited fields that other
+      // environments share.
       return finding.help().isEmpty()
           ? finding
           : finding.withHelp("change %s alone: %s".formatted(target, finding.help()));

@@ -74,7 +74,8 @@ public record Finding(
         false);
   }
 
-  // Escape lazily: in runs with thousands of findings, most are only counted.
+  // The accessors below escape control characters lazily, because in runs with thousands of
+  // findings most are counted but never printed.
 
   /** Returns the message as one line of visible characters. */
   @Override

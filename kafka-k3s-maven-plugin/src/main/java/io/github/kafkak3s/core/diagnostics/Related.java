@@ -8,7 +8,7 @@ package io.github.kafkak3s.core.diagnostics;
  * @param isGenerated whether this is the generated manifest that a line of kafka.yaml compiles to
  */
 public record Related(Place place, String text, boolean isGenerated) {
-  /** Creates a location that is not the generated counterpart of the finding. */
+  /** Creates a related location that does not point into a generated manifest. */
   public Related(Place place, String text) {
     this(place, text, false);
   }

@@ -21,7 +21,8 @@ public record Rule(
     String summary,
     List<String> oldSlugs) {
   /**
-   * Two rules are equal if they have the same id, even if {@link #withSeverity} made one of them.
+   * Returns whether both rules have the same id. A copy made by {@link #withSeverity} therefore
+   * equals the original rule.
    */
   @Override
   public boolean equals(Object other) {

@@ -5,11 +5,15 @@ import java.util.Locale;
 /** The severity of a finding, ordered from highest to lowest. */
 public enum Severity {
   /**
-   * A problem that needs no trigger: compilation fails, the API server rejects an object, Kafka
-   * does not start or is unreachable, a normal restart loses records, or access is unprotected.
+   * A problem that occurs without any triggering event: compilation fails, the API server rejects
+   * an object, Kafka does not start or is unreachable, a normal restart loses records, or access is
+   * unprotected.
    */
   ERROR,
-  /** A problem that needs a trigger, such as a drain, a node failure or a full heap. */
+  /**
+   * A problem that occurs only after a triggering event, such as a node drain, a node failure or a
+   * full heap.
+   */
   WARNING,
   /** Information that needs no action. */
   INFO;

@@ -43,8 +43,8 @@ public record ClientOptions(Map<String, String> java) {
       Pattern.compile("(-----BEGIN [A-Z ]+-----)([^-]+)(-----END [A-Z ]+-----)\\s*");
 
   /**
-   * Matches Kafka's environment variable syntax, which Spring would misread as a default for
-   * {@code env}.
+   * Matches Kafka's <code>${env:NAME}</code> syntax. Spring would misread it as a property named
+   * {@code env} with a default value.
    */
   private static final Pattern VARIABLE = Pattern.compile("\\$\\{env:(\\w+)}");
 
@@ -59,8 +59,9 @@ public record ClientOptions(Map<String, String> java) {
   }
 
   /**
-   * Returns the properties file for Spring Boot. The bootstrap address uses Spring's own key, whose
-   * default would otherwise override it.
+   * Returns the properties file for Spring Boot. The bootstrap address is written as {@code
+   * spring.kafka.bootstrap-servers}, because Spring's default for that key would override a plain
+   * Kafka property.
    */
   public String spring() {
     Map<String, String> options = new LinkedHashMap<>();

@@ -107,7 +107,10 @@ public final class KafkaImage {
     return block.word("tools").orElse("");
   }
 
-  /** Returns the absolute path of one of Kafka's scripts: {@code tool("kafka-storage")}. */
+  /**
+   * Returns the absolute path of one of Kafka's scripts, given a name such as {@code
+   * kafka-storage}.
+   */
   public String tool(String name) {
     return isKnown()
         ? toolDirectory() + name + (block.has("tools", ".sh") ? ".sh" : "")
@@ -229,8 +232,8 @@ public final class KafkaImage {
   }
 
   /**
-   * If the variable holds a command that the entrypoint runs, returns the variable that receives
-   * its output.
+   * Some environment variables hold a command that the entrypoint runs. For such a variable,
+   * returns the name of the variable that receives the command's output.
    */
   public Optional<String> setByCommand(String variable) {
     return Optional.ofNullable(block.pairs("commands").get(variable));

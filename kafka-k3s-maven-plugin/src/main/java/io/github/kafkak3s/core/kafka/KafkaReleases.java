@@ -67,8 +67,8 @@ public final class KafkaReleases {
     /** A static quorum can be upgraded to a dynamic quorum, which allows adding controllers. */
     QUORUM_UPGRADE("4.1"),
     /**
-     * The format guard, which queries the other controllers before formatting a disk, has been
-     * tested.
+     * From this version on, the format guard has been tested. The guard queries the other
+     * controllers before a controller formats an empty disk.
      */
     GUARDED_FORMAT("4.1"),
     /** ACLs support the TWO_PHASE_COMMIT operation. */

@@ -31,7 +31,10 @@ public final class OptionCatalogue {
   /** The definitions parsed so far, by kind and name. */
   private final Map<OptionKind, Map<String, KafkaOption>> parsed = new EnumMap<>(OptionKind.class);
 
-  /** Loaded on the first unknown property name, then cached. */
+  /**
+   * The history of properties across releases. It is loaded when the first unknown property name is
+   * looked up, and then cached.
+   */
   private volatile OptionHistory history;
 
   private OptionCatalogue(KafkaRelease release) {
@@ -172,7 +175,8 @@ public final class OptionCatalogue {
     return mayBePlugIns ? OptionStatus.outside() : status;
   }
 
-  // A typo shares its first segment with the nearest Kafka property; a plugin's property does not.
+  // A name counts as misspelled if it shares its first segment with the nearest Kafka property. The
+  // properties of plugins do not share that segment.
   private boolean isMisspelt(OptionKind kind, String name) {
     int dot = name.indexOf('.');
     String head = dot < 0 ? name : name.substring(0, dot + 1);

@@ -14,7 +14,7 @@ import java.util.Set;
  */
 record PluginOptions(OptionCatalogue catalogue, Map<String, String> file) {
   private static final Set<String> NAMES = Set.of(
-      "config.providers", // declared since 4.2, read since 2.0
+      "config.providers", // Kafka has read this property since 2.0, but declares it only since 4.2
       "super.users", // read by StandardAuthorizer
       "allow.everyone.if.no.acl.found");
 
@@ -25,7 +25,7 @@ record PluginOptions(OptionCatalogue catalogue, Map<String, String> file) {
   boolean isReadByKafka(String name) {
     return NAMES.contains(name)
         || name.startsWith("config.providers.")
-        || name.startsWith("metrics.jmx.") // JmxReporter
+        || name.startsWith("metrics.jmx.") // read by JmxReporter
         || name.startsWith(prefix("remote.log.storage.manager.impl.prefix"))
         || name.startsWith(prefix("remote.log.metadata.manager.impl.prefix"));
   }

@@ -59,7 +59,10 @@ class CompanionsConsequences {
 
   /** An ACL from the provisioner's state file. */
   private record Acl(String operation, String resource, String pattern) {
-    /** Returns the YAML for a numbered user who is denied this ACL. */
+    /**
+     * Returns the kafka.yaml entry of the test user with the given number. The user has the given
+     * fields and a rule that denies this ACL.
+     */
     String without(String spec, int number) {
       String name = pattern.replace("app0", "app" + number);
       return user(
@@ -193,7 +196,7 @@ class CompanionsConsequences {
     try {
       HttpClient.newHttpClient().send(request, HttpResponse.BodyHandlers.discarding());
     } catch (ConnectException | HttpTimeoutException e) {
-      // The caller retries.
+      // The Connect worker is not ready yet; the caller retries the request.
     }
   }
 
@@ -221,7 +224,8 @@ class CompanionsConsequences {
       for (int i = 0; i < acls.size(); i++) {
         run(cluster, program, "app" + (i + 1), acls.get(i).operation().toUpperCase(Locale.ROOT));
       }
-      // The first application may have made more requests after producing its output.
+      // Check the first application for denials again, because it may have sent more requests after
+      // producing its output.
       assertEquals(Set.of(), denied(cluster, "app0"));
     }
   }

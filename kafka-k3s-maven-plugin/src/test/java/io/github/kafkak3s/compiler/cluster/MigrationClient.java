@@ -17,9 +17,10 @@ import org.apache.kafka.common.serialization.StringDeserializer;
 import org.apache.kafka.common.serialization.StringSerializer;
 
 /**
- * The applications in {@link MigrationConsequences}. Arguments: a client config file, then
- * {@code produce <label>}, {@code produce-large <key>} or {@code consume <group>}. Prints
- * {@code record <topic>-<partition> <key> <size>} for each record that it commits or reads.
+ * The producer and consumer applications that {@link MigrationConsequences} runs. The arguments are
+ * a client config file, then {@code produce <label>}, {@code produce-large <key>} or {@code consume
+ * <group>}. The program prints {@code record <topic>-<partition> <key> <size>} for each record that
+ * it commits or reads.
  */
 public final class MigrationClient {
   private static final int TRANSACTIONS = 20;
@@ -82,7 +83,8 @@ public final class MigrationClient {
       String key,
       int size,
       boolean commits) {
-    // A failed send makes the commit throw.
+    // The future can be ignored, because a failed send makes the transaction commit throw an
+    // exception.
     var unused =
         producer.send(new ProducerRecord<>(to.topic(), to.partition(), key, "x".repeat(size)));
     if (commits) {

@@ -27,15 +27,19 @@ import java.util.function.Predicate;
 import org.junit.jupiter.api.Test;
 
 /**
- * Follows docs/migrating.md between two clusters, with the page's own files and all its
- * {@code kubectl} commands. {@link #run} carries out each command on local processes.
+ * Tests the migration between two clusters that docs/migrating.md describes, using the files and
+ * all {@code kubectl} commands from that page. {@link #run} simulates each command with local
+ * processes.
  */
 class MigrationConsequences {
   private static final Path PAGE = CaseFiles.repository().resolve("docs/migrating.md");
   private static final String KUBECTL = "kubectl -n kafka ";
   private static final String CAUGHT_UP = "caught up: 4 partitions";
 
-  /** The old cluster. Its user {@code mirror} has exactly the permissions that the page lists. */
+  /**
+   * The kafka.yaml of the source cluster. The user {@code mirror} has exactly the permissions that
+   * docs/migrating.md lists.
+   */
   private static final String OLD = """
       apiVersion: kafka-k3s/v1
       kind: KafkaCluster
@@ -69,7 +73,8 @@ class MigrationConsequences {
         .get("kafka.yaml")
         .replace("replicas: 3", "replicas: 1")
         .replace("  extraManifests: [apps/mirror.yaml]\n", "    audit: {superUser: true}\n");
-    // Forget the topic's size limit at first, so that copying stalls.
+    // At first, omit the topic's max.message.bytes on the target cluster, so that MirrorMaker
+    // stalls on a large record.
     String tooStrict = kafkaYaml.replace(", config: {max.message.bytes: 4194304}", "");
     assertNotEquals(kafkaYaml, tooStrict);
     try (EmittedCluster old = EmittedCluster.of(LabBundles.RELEASE, OLD);
@@ -124,7 +129,10 @@ class MigrationConsequences {
     return cluster.machine().directory().resolve("hosts");
   }
 
-  /** Returns the arguments of the {@code kubectl} commands in a section of the page. */
+  /**
+   * Returns the arguments of the {@code kubectl} commands under the given heading of
+   * docs/migrating.md.
+   */
   private static Deque<String> commands(String heading) throws IOException {
     return new ArrayDeque<>(Files.readAllLines(PAGE).stream()
         .dropWhile(line -> !line.equals("## " + heading))

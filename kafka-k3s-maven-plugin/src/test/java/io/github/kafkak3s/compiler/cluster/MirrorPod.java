@@ -64,7 +64,7 @@ final class MirrorPod {
     for (Map.Entry<String, String> tool : TOOLS.entrySet()) {
       List<String> java = new ArrayList<>(machine.command("-Xmx256m", tool.getValue(), List.of()));
       if (tool.getKey().startsWith("connect")) {
-        // The last class path option takes precedence.
+        // Add MirrorMaker's class path as a second -cp option; the JVM uses the last one.
         java.addAll(java.indexOf(ParentWatch.class.getName()), List.of("-cp", mirrorPath));
       }
       java.replaceAll(word -> "'" + word + "'");

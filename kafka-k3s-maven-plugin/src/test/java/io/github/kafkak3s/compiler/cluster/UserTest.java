@@ -24,7 +24,7 @@ class UserTest {
     assertEquals(secret, User.secretName("orders", user));
   }
 
-  /** Checks all names of up to four characters from each character class. */
+  /** Checks all user names of up to four characters, built from samples of each character class. */
   @Test
   void noTwoUsersShareASecret() {
     List<String> characters = List.of("a", "5", "f", "_", "-", ".", "A", "@");

@@ -65,7 +65,8 @@ class EmittedFilesBootKafkaTest {
   private static final String SUFFIX = ".properties";
 
   /**
-   * The expected local changes. Brokers report local values for these instead of generated values.
+   * The settings that are expected to differ when a bundle runs locally. For these settings,
+   * brokers report local values instead of the generated values.
    */
   private static final Set<String> EXPECTED_LOCAL_CHANGES = Set.of(
       "listeners",

@@ -36,12 +36,15 @@ class MetricsConsequences {
   private static final Locale LOCALE = Locale.getDefault();
 
   /**
-   * The wait after each restarted pod. In scaled time, it exceeds the 30 s of
-   * {@code minReadySeconds}.
+   * The wait after each pod restart. Time is sped up in this test, so the wait corresponds to more
+   * than the 30 s of {@code minReadySeconds}.
    */
   private static final long MIN_READY_MILLIS = 10_000;
 
-  /** One more than the partition count, so that some partition gets more than one record. */
+  /**
+   * The number of records left unread. It is one more than the partition count, so that at least
+   * one partition gets more than one record.
+   */
   private static final int UNREAD = 13;
 
   private static final String BROKERS = "kafka_brokers == ";

@@ -181,7 +181,10 @@ final class MetricsLab implements AutoCloseable {
     }
   }
 
-  /** Waits for temporary alerts to clear, then starts timing the given cause. */
+  /**
+   * Waits for temporary alerts to clear, then records the given failure description and starts
+   * measuring the time until its alerts fire.
+   */
   void cause(String what) throws InterruptedException {
     await("absent(ALERTS{alertstate=\"firing\",alertname!~\"" + LASTING + "\"})");
     cause = what;

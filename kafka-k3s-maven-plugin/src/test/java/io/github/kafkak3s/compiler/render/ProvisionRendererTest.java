@@ -17,7 +17,10 @@ import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
 class ProvisionRendererTest {
-  /** The API server accepts 256 KiB of annotations, and kubectl copies each object into one. */
+  /**
+   * The API server limits annotations to 256 KiB, and {@code kubectl apply} copies each object into
+   * an annotation, so a large desired state must be split across ConfigMaps.
+   */
   @Test
   void splitsLargeStateToFitAnnotationLimit() {
     String topics = IntStream.range(0, 3_000)
@@ -43,8 +46,9 @@ class ProvisionRendererTest {
   }
 
   /**
-   * A changed pod template makes the Deployment rerun the provisioner, even after a revert. With
-   * content-hashed names, the reverted object would already exist and not run.
+   * A changed pod template makes the Deployment rerun the provisioner, even after a Git revert. A
+   * Job with a content-hashed name would not run again after a revert, because it would already
+   * exist.
    */
   @Test
   void topicChangeUpdatesProvisionerPodTemplate() {

@@ -247,7 +247,8 @@ class RenderedClustersTest {
       for (Map.Entry<?, ?> entry : map.entrySet()) {
         boolean plain =
             entry.getKey().equals("selector") && Trees.at(entry.getValue(), "matchLabels") == null;
-        // Namespace selectors use a built-in Kubernetes label.
+        // Skip namespace selectors, because they use a built-in Kubernetes label instead of a
+        // generated label.
         boolean ofPods = !entry.getKey().equals("namespaceSelector");
         if (plain) {
           found.add(Trees.textsAt(entry.getValue()));

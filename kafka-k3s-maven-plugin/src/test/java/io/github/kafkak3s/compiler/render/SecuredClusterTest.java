@@ -51,7 +51,10 @@ public class SecuredClusterTest {
     }
   }
 
-  /** A fresh clone has no Secrets, and new Secrets must be compatible with the running cluster. */
+  /**
+   * A fresh Git clone has no Secret files, so the Secrets that it generates for a new user must be
+   * compatible with the running cluster.
+   */
   @Test
   void acceptsUserAddedFromFreshClone() throws Exception {
     try (EmittedCluster cluster = EmittedCluster.of(LabBundles.RELEASE, ONE_NODE)) {

@@ -24,7 +24,10 @@ class TakenOverConsequences {
   private static final List<String> DIRECTORY_IDS =
       List.of("dGFrZW5vdmVyZGlzazAwMA", "dGFrZW5vdmVyZGlzazAwMQ", "dGFrZW5vdmVyZGlzazAwMg");
 
-  /** From version 32 of Bitnami's chart, the controllers' addresses are stored on the disks. */
+  /**
+   * Since version 32, Bitnami's Helm chart uses a dynamic quorum, which stores the controllers'
+   * addresses on the disks.
+   */
   @Reproduces("KK0016")
   void reusesBitnamiVolumes(String release) throws Exception {
     boolean isDynamic = Reproduces.Releases.compare(release, "4.0") >= 0;
@@ -78,7 +81,8 @@ class TakenOverConsequences {
   }
 
   /**
-   * With empty metadata logs but existing broker data, a new cluster forms and deletes that data.
+   * If the metadata logs are empty but the brokers still have data, the controllers form a new
+   * cluster, and the brokers delete their old data.
    */
   @Reproduces("KK0016")
   void newClusterDeletesOldRecords(String release) throws Exception {

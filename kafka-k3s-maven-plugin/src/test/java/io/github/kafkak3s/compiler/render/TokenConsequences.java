@@ -69,7 +69,8 @@ class TokenConsequences {
   }
 
   /**
-   * A broker fetches the provider's keys at startup, so an outage also affects password clients.
+   * A broker fetches the OAuth provider's keys at startup and does not start without them, so a
+   * provider outage also affects clients that use passwords.
    */
   @Reproduces(value = {})
   void brokerFailsToStartWhenProviderIsDown(String release) throws Exception {

@@ -82,7 +82,8 @@ class CommittedAuthorityTest {
           metadata: {name: %s, namespace: orders}
           spec: {encryptedData: {tls.crt: AgBy, tls.key: AgBy, ca.crt: AgBy, password: AgBy}}
           """.formatted(name));
-      // A user's password can exist before the first certificate is created.
+      // A sealed user Secret does not imply that a CA exists, because a password can be created
+      // before the first certificate.
       assertEquals(!name.endsWith("shop"), isInUse(TLS, "extraManifests: [sealed.yaml]"), name);
     }
   }

@@ -84,7 +84,10 @@ class SecretDirectoryTest {
     return PosixFilePermissions.toString(Files.getPosixFilePermissions(path));
   }
 
-  /** Existing clients keep their password, including special characters. */
+  /**
+   * A password that the user provides is used unchanged, including special characters, so that
+   * existing clients keep working.
+   */
   @Test
   void usesProvidedPasswordInAllClientFiles() throws Exception {
     Cluster cluster = SecuredCluster.withUsers("shop", "scada");
@@ -130,7 +133,10 @@ class SecretDirectoryTest {
     assertEquals(List.of(), complete(cluster).written());
   }
 
-  /** A password-only Secret does not show that the running cluster's CA has been fetched. */
+  /**
+   * A Secret that contains only a password must not count as evidence that the running cluster's CA
+   * has been fetched.
+   */
   @Test
   void passwordOnlySecretDoesNotCreateSecondCa() throws Exception {
     Files.createDirectories(directory());

@@ -36,7 +36,10 @@ import org.junit.jupiter.api.TestFactory;
  * field.
  */
 class EveryFieldTest {
-  /** Sections that are mapped as a whole, so findings point to the section instead of a field. */
+  /**
+   * The kafka.yaml sections that the source map treats as a unit, so that findings point to the
+   * section instead of one of its fields.
+   */
   private static final List<String> WHOLE = List.of(
       "spec.image",
       "spec.logging",
@@ -50,20 +53,23 @@ class EveryFieldTest {
       "spec.namespace",
       "spec.networkPolicy");
 
-  /** Fields that no generated value maps back to. */
+  /**
+   * The kafka.yaml fields for which the source map cannot trace any generated value back to the
+   * field.
+   */
   private static final List<String> UNTRACED = List.of(
-      // Only used by lint.
+      // These fields are used only by lint.
       "spec.target",
       "spec.guarantees",
       "spec.lint",
-      // Embedded in scripts, host names or paths.
+      // The values of these fields are embedded in scripts, host names or paths.
       "spec.metadataVersion",
       "spec.clusterId",
       "spec.bootstrap",
       "spec.reformat",
       "spec.clusterDomain",
       "spec.nodePools.<name>.storage.logDir",
-      // These control which objects, pods, volumes or ports exist.
+      // These fields control which objects, pods, volumes or ports exist.
       "spec.stopped",
       "spec.validatingAdmissionPolicy",
       "spec.extraManifests",
@@ -75,8 +81,9 @@ class EveryFieldTest {
       "spec.metrics.dashboard");
 
   /**
-   * Fields that have no effect in {@code every-field}, where a pool overrides {@code restart} and
-   * the budget equals its default.
+   * Extra fields for the smallest kafka.yaml. They cannot be tested in the {@code every-field}
+   * golden case, where a pool overrides {@code restart} and the disruption budget equals its
+   * default.
    */
   private static final String HIDDEN = "  restart: now\n  podDisruptionBudget: 2\n";
 
@@ -98,7 +105,7 @@ class EveryFieldTest {
     Path smallest = CaseFiles.group(GoldenBundles.GROUP).resolve("smallest/kafka.yaml");
     add(smallest, Files.readString(smallest) + HIDDEN, examples);
     return LanguageReference.sections().entrySet().stream()
-        // List items are passed through as a whole.
+        // Skip the fields of list items, because lists are copied to the manifests as a whole.
         .filter(map -> !map.getKey().isEmpty() && !map.getKey().contains("[]"))
         .flatMap(map -> map.getValue().fields().stream()
             .filter(field -> !field.required())

@@ -186,8 +186,8 @@ class AdmissionPolicyTest {
   }
 
   /**
-   * Argo CD applies the admitted parts of a commit, so reverting a scale-up also rolls back the
-   * policy. The added pool must stay protected.
+   * Argo CD applies the parts of a commit that pass admission, so reverting a scale-up also rolls
+   * back the admission policy. The older policy must still protect the added pool.
    */
   @Test
   void rolledBackPolicyProtectsNewerPools() throws Exception {
@@ -224,8 +224,8 @@ class AdmissionPolicyTest {
   }
 
   /**
-   * A policy cannot protect itself from {@code kubectl delete -k}, but its finalizer keeps it in
-   * effect.
+   * An admission policy cannot reject its own deletion by {@code kubectl delete -k}, so it needs a
+   * finalizer to stay in effect.
    */
   @Test
   void policyHasFinalizerAndPruneProtection() throws Exception {
@@ -251,8 +251,8 @@ class AdmissionPolicyTest {
   }
 
   /**
-   * Reverting a later scale-up restores the old annotation, which must not accept the removal
-   * again.
+   * After an accepted scale-down and a new scale-up, a Git revert restores the old "accepted"
+   * annotation. That annotation must not allow the pods to be removed a second time.
    */
   @Test
   void allowsAcceptedRemovalOnlyOnce() throws Exception {

@@ -174,7 +174,8 @@ class TransitionsTest {
             + "remove-controller --controller-id $id --controller-directory-id $(" + tool
             + "describe --replication | awk \"\\$1 == $id {print \\$2}\"); done",
         steps.get(0).command());
-    // No restart step: with two of five voters removed, no other controller may restart.
+    // No restart step is expected, because no other controller may restart while two of the five
+    // voters are removed.
     assertEquals(
         List.of(TransitionRules.QUORUM_CHANGE, TransitionRules.BROKER_REMOVED),
         steps.stream().map(ManualStep::rule).toList());
@@ -214,7 +215,10 @@ class TransitionsTest {
         .added();
   }
 
-  /** A stopped cluster is committed with zero replicas. */
+  /**
+   * The comparison must handle a StatefulSet with zero replicas, because that is how a stopped
+   * cluster is committed.
+   */
   @Test
   void toleratesCommittedStatefulSetWithZeroReplicas(@TempDir Path output) throws IOException {
     TransitionCase change = TransitionCase.of("grows-with-tls-at-once");

@@ -114,7 +114,10 @@ class AuthorityTest {
     assertTrue(one.getSerialNumber().signum() > 0);
   }
 
-  /** OpenSSL requires these extensions with {@code -x509_strict}, and Python by default. */
+  /**
+   * OpenSSL with {@code -x509_strict}, and Python by default, reject certificates without the key
+   * usage and key identifier extensions.
+   */
   @ParameterizedTest
   @EnumSource(KeyKind.class)
   void certificatesHaveKeyUsageAndKeyIdentifiers(KeyKind kind) throws Exception {
@@ -152,7 +155,8 @@ class AuthorityTest {
         .get(0);
     Instant now = Instant.now();
     node.checkValidity(Date.from(now.plus(Duration.ofDays(3649))));
-    // This is after 2049, when certificates switch from UTCTime to GeneralizedTime.
+    // The CA expires after 2049, when certificate dates switch from UTCTime to GeneralizedTime
+    // encoding.
     authority.certificate().checkValidity(Date.from(now.plus(Duration.ofDays(30 * 365 - 1))));
 
     Authority ofTests = Authority.ofTests(KeyKind.RSA);
