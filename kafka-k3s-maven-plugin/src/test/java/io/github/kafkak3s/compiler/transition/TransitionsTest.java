@@ -214,7 +214,10 @@ class TransitionsTest {
         .added();
   }
 
-  /** A stopped cluster is committed with zero replicas. */
+  /**
+   * The comparison must handle a StatefulSet with zero replicas, because that is how a stopped
+   * cluster is committed.
+   */
   @Test
   void toleratesCommittedStatefulSetWithZeroReplicas(@TempDir Path output) throws IOException {
     TransitionCase change = TransitionCase.of("grows-with-tls-at-once");
